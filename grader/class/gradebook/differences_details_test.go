@@ -48,6 +48,7 @@ func TestWhichEarlierGradeADifferenceNames(t *testing.T) {
 	}{
 		{"a grade was typed over the score", situation{cell: "95", base: []string{"80"}}, "80"},
 		{"a grade was typed into an empty cell", situation{cell: "95", base: []string{""}}, ""},
+		{"fill wrote only into an old download", situation{cell: "95", base: []string{"", "80"}}, ""},
 		{"a word was typed over the score", situation{cell: "ill", base: []string{"80"}}, ""},
 		{"an old grade is unchanged", situation{cell: "70", base: []string{"70"}, verify: true}, ""},
 	} {
@@ -101,6 +102,17 @@ func TestWhenADifferenceSuggestsADoubleLatePenalty(t *testing.T) {
 		{
 			"a typed grade above the score",
 			situation{late: true, deducted: true, cell: "95", base: []string{"80"}}, false,
+		},
+		{
+			"an old, lower grade is accepted",
+			situation{late: true, deducted: true, cell: "70", base: []string{"70"}, accept: true}, true,
+		},
+		{
+			"Moodle has only rounded the score down",
+			situation{
+				sheet: strings.Replace(inMoodle, "100.00", "100", 1), result: new(fromMoodle("Ann Ash", "5", 8040)),
+				late: true, deducted: true, cell: "80", locked: true, accept: true,
+			}, false,
 		},
 		{"the work was on time", situation{deducted: true, cell: "70", base: []string{"80"}}, false},
 		{"late work without a deduction", situation{late: true, cell: "70", base: []string{"80"}}, false},

@@ -123,6 +123,10 @@ func TestWhatFillAndVerifyOfferForASubmission(t *testing.T) {
 			situation{absent: true, handedIn: true, cell: "Needs Grading", typedText: true}, "",
 		},
 		{
+			"typed text has replaced a graded file",
+			situation{absent: true, cell: "Needs Grading", typedText: true, gone: true}, "",
+		},
+		{
 			"points, and a submission that was not downloaded",
 			situation{noPath: true, pointsSet: true, handedIn: true}, "decide",
 		},
@@ -138,6 +142,7 @@ func TestWhatFillAndVerifyOfferForASubmission(t *testing.T) {
 			situation{graderFails: true, deducted: true, cell: "80"}, "",
 		},
 		{"an ungraded submission", situation{ungraded: true}, "batch"},
+		{"one that waits on Canvas too", situation{ungraded: true, cell: "Needs Grading"}, "batch"},
 		{
 			"an ungraded submission after a 0 in the last attempt",
 			situation{ungraded: true, reopened: true, base: []string{"0"}}, "batch",

@@ -5,8 +5,10 @@ import (
 	"testing"
 
 	"isrgrade/grader/class/assessment"
+	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/uploaded"
 )
 
 // changesOf lists the new cells of a filled sheet.
@@ -41,6 +43,26 @@ func TestWhomWorkThatNoRunHasSeenKeepsFromAScoreOrAZero(t *testing.T) {
 		if got.partOfAll["ann"] == (test.author == "ann") {
 			t.Errorf("%+v: all is %v", test, got.partOfAll)
 		}
+	}
+}
+
+func TestAChosenSubmissionIsFilledInAlthoughAnotherIsNotGraded(t *testing.T) {
+	options := Options{Ungraded: studentsOf(byEmail(0)...)}
+	options.Conclude = func([]uploaded.Row, []decision.Entry) map[string]attention.Conclusion {
+		return map[string]attention.Conclusion{"5": {Displaces: []string{"5", "ann@x.org"}}}
+	}
+	const sheet = "ID,Email,Grade\n5,ann@x.org,\n6,bo@x.org,\n"
+	if got := changesOf(fillWith(t, sheet, options, resultsOfRows(0b011)...)); got != "5=80 6=80" {
+		t.Errorf("wrote %q", got)
+	}
+}
+
+func TestWorkThatWasPassedOverMayBeThatOfANamesake(t *testing.T) {
+	work := decision.Work{Author: students.Student{ID: "x", Name: "Bo Birch", Program: "x.c"}, IsPassedOver: true}
+	options := Options{Column: "Lab", ZeroMissing: true, Unseen: []decision.Work{work}}
+	const sheet = labHeader + "Cy Birch,7,,\nBo Birch,6,,\nDi Elm,8,,\nAnn Ash,5,,\n"
+	if got := changesOf(fillWith(t, sheet, options, resultOf("5", 8000))); got != "8=0 5=80" {
+		t.Errorf("wrote %q", got)
 	}
 }
 
@@ -84,6 +106,14 @@ func TestAPartialSheetOfCanvasKeepsOnlyItsRowOfMaximums(t *testing.T) {
 	const sheet = "Student,ID,Lab (1)\n,,Manual Posting\nBen,6,100\nPoints Possible,,100\nAnn,5,\n"
 	got := string(fillWith(t, sheet, Options{OnlyChanges: true}, resultOf("5", 8000)).Text)
 	if want := "Student,ID,Lab (1)\nPoints Possible,,100\nAnn,5,80\n"; got != want {
+		t.Errorf("wrote %q, want %q", got, want)
+	}
+}
+
+func TestAPartialSheetOfBlackboardHasOnlyStudents(t *testing.T) {
+	const header = "Username,Lab [Total Pts: 100 Score] |1\n"
+	got := string(fillWith(t, header+",100\n5,\n6,\n", Options{OnlyChanges: true}, resultOf("5", 8000)).Text)
+	if want := header + "5,80\n"; got != want {
 		t.Errorf("wrote %q, want %q", got, want)
 	}
 }

@@ -71,6 +71,7 @@ func TestWhichFlagsASheetNeeds(t *testing.T) {
 		{"the maximum fits", one, decision.SheetFlags{}, 2000, false, false},
 		{"it does not", one, decision.SheetFlags{}, 10000, false, true},
 		{"--scale is remembered", one, decision.SheetFlags{Scale: true}, 10000, false, false},
+		{"the remembered column has an own title", one, decision.SheetFlags{Column: "Room"}, 10000, false, true},
 		{"there is none", "ID,Grade\n5,\n", decision.SheetFlags{}, 10000, false, false},
 		{"the first of two columns fits", two, decision.SheetFlags{}, 10000, true, false},
 		{"the second fits", two, decision.SheetFlags{}, 2000, true, false},
@@ -99,6 +100,15 @@ func TestWhatTheUploadOfAWholeSheetRisks(t *testing.T) {
 		if len(got) != min(1, len(want)) || !strings.Contains(strings.Join(got, ""), want) {
 			t.Errorf("%q: got %q, want %q", sheet, got, want)
 		}
+	}
+	const replaced = worksheet + "Participant 5,40,100,\nParticipant 6,,100,\n"
+	if got := fillWith(t, replaced, Options{Replace: []string{"5"}}, resultOf("5", 8000)).Risks; got != nil {
+		t.Errorf("a grade that is replaced on purpose risks %q", got)
+	}
+	const twoKinds = "Identifier,Grade,Maximum Grade,Feedback comments,Private notes\n" +
+		"Participant 6,,100,good,\nParticipant 5,,100,,\n"
+	if got := fillWith(t, twoKinds, Options{}, resultOf("5", 8000)).Risks; len(got) != 1 {
+		t.Errorf("comments before an empty column risk %q", got)
 	}
 }
 
@@ -131,6 +141,12 @@ func TestWhoseScoreCouldAgreeWithATypedGrade(t *testing.T) {
 		if len(got) != 1 || (got[0].AgreeingScore != nil) != (name == "one student") {
 			t.Errorf("%s: got %+v", name, got)
 		}
+	}
+	const ofMoodle = "Identifier,Full name,Group,Grade,Maximum Grade\n" +
+		"Participant 5,Ann Ash,Red,40,100\nParticipant 6,Bo Birch,Red,,100\n"
+	got := fillWith(t, ofMoodle, Options{Accept: []string{"5"}}, fromMoodle("Red", "9", 8000)).Accepted
+	if len(got) != 1 || got[0].AgreeingScore != nil {
+		t.Errorf("a group whose members only the worksheet knows: got %+v", got)
 	}
 }
 

@@ -146,6 +146,8 @@ func TestHowToMakeAnUnmatchedSubmissionCount(t *testing.T) {
 		{"the class uses numbers", "3", Author{ID: "ada_v2", DownloadName: "ada_v2.c"}, "rename it to 1.c"},
 		{"he has no login", "cy", Author{ID: "ben_birch", DownloadName: "ben_birch.c"}, "rename it to 2.c"},
 		{"a file with a name inside", "cy", Author{ID: "x", Name: "Ada Ash", DownloadName: "x.c"}, "to ada.c"},
+		{"a clone", "cy", Author{ID: "ada_v2", DownloadName: "hw-ada_v2"}, "a roster"},
+		{"a file that only looks like Canvas's", "cy", Author{ID: "ada_7_17_a", DownloadName: "ada_7_17_a.c"}, "ada.c"},
 		{"a platform has named it", "cy", Author{ID: "9", Name: "Ada Ash", DownloadName: ofSakai}, "a roster"},
 		{
 			"a platform has put its id first", "cy",
@@ -207,6 +209,12 @@ func TestWhoMayHaveHandedInAnUnmatchedSubmission(t *testing.T) {
 		if got != test.likely || anybody != test.anybody || (whose == "") != (got == "[]") {
 			t.Errorf("%+v: got %s and %t, with the note %q", test, got, anybody, whose)
 		}
+	}
+}
+
+func TestAnIDWithoutLettersOrDigitsNamesNobody(t *testing.T) {
+	if got := read(t, "ID,Name\n??,Ada Ash\n2,Ben Birch\n").LikelyAuthors(Author{ID: "_"}); len(got) > 0 {
+		t.Errorf("got the rows %v", got)
 	}
 }
 

@@ -59,3 +59,47 @@ func TestTheDatesAndNamesOfAWorksheetAreFoundInAnUnknownLanguage(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyAWorksheetsRowWithoutADueDateLeavesLatenessOpen(t *testing.T) {
+	const late, usual = `"Submitted for grading - 1 day late"`, `"1 January 2027, 9:00"`
+	const worksheet = "Identifier,Status,Due date,Grade,Maximum Grade\nParticipant 1," + late + ",@,,100\n" +
+		"Participant 2,No submission," + usual + ",,100\nParticipant 3,No submission," + usual + ",,100\n"
+	for _, test := range []struct {
+		name, list, due string
+		isLate          bool
+	}{
+		{"no due date", worksheet, "", false},
+		{"an own one", worksheet, `"8 January 2027, 9:00"`, true},
+		{"a roster", "ID,Due date,Late\n1,@,yes\n2," + usual + ",\n", "", true},
+	} {
+		got := read(t, strings.Replace(test.list, "@", test.due, 1)).Students[0]
+		if (got.Late != "") != test.isLate || (got.MayBeLate != "") == test.isLate {
+			t.Errorf("%s: is late by %q, and may be by %q", test.name, got.Late, got.MayBeLate)
+		}
+	}
+}
+
+func TestTheStatusAndTheNamesAreToldFromSimilarColumns(t *testing.T) {
+	const late = "Palautettu - 2 days late"
+	for _, test := range []struct {
+		situation, header, first, second string
+		name, late                       string
+	}{
+		{"a name like a status", "Full name,Tila", "Reopened,No submission", "Ben,No submission", "Reopened", ""},
+		{"the names are in the third column", "Ryhma,Full name", "Red,Ada", "Blue,Ben", "Ada", ""},
+		{"blind marking", "Tila", "Submitted for grading - 2 days late", "No submission", "", "2 days late"},
+		{"blind marking without a status", "", "", "", "", ""},
+		{"an unknown status", "Nimi,Tila", "Ada," + late, "Ben,Ei palautusta", "Ada", "2 days late"},
+		{"a remark like it", "Nimi,Tila,Muu", "Ada," + late + ",Ok", "Ben,Ei,Ok - 1 day late", "Ada", "2 days late"},
+		{"an earlier one", "Nimi,Muu,Tila", "Ada,," + late, "Ben,Ok - 1 day late,Ei", "Ada", "2 days late"},
+	} {
+		text := fmt.Sprintf("A,%s,B,C\nOsallistuja 1,%s,5,100\nOsallistuja 2,%s,7,100\n",
+			test.header, test.first, test.second)
+		if test.header == "" {
+			text = strings.ReplaceAll(text, ",,", ",")
+		}
+		if got := read(t, text).Students[0]; got.Name != test.name || got.Late != test.late || got.Reopened {
+			t.Errorf("%s: got %+v", test.situation, got)
+		}
+	}
+}

@@ -21,6 +21,7 @@ func TestAListWithoutAHeaderRowIsRefused(t *testing.T) {
 		"netid\nada\nben\n":                                               false,
 		"Uni,Nimi\nada,Ada\n":                                             false,
 		"code,Name\nada,Ada\n":                                            false,
+		"code,name\nada,ada ash\ncode,name\nben,ben birch\n":              false,
 		"code,2027\nae12,85\n":                                            false,
 	} {
 		_, problem := FromCSV([]byte(text))

@@ -1,6 +1,9 @@
 package gradesheet
 
 import (
+	"archive/zip"
+	"bytes"
+	"errors"
 	"fmt"
 	"strings"
 	"testing"
@@ -227,5 +230,24 @@ func TestTheFirstVisibleSheetOfAWorkbookIsRead(t *testing.T) {
 		if err != nil || got != want {
 			t.Errorf("%q: got %s (%v), want %s", state, got, err, want)
 		}
+	}
+}
+
+func TestAWorkbookIsReadWithItsSharedStringsAndWithoutItsLastColumns(t *testing.T) {
+	const row = `<row><c r="A1" t="s"><v>0</v></c><c r="XFD1"><v>1</v></c></row>`
+	var content bytes.Buffer
+	book := zip.NewWriter(&content)
+	err := book.AddFS(fstest.MapFS{
+		"xl/workbook.xml":            {Data: []byte(`<w><sheets><sheet id="1"/></sheets></w>`)},
+		"xl/_rels/workbook.xml.rels": {Data: []byte(`<r><Relationship Id="1" Target="a"/></r>`)},
+		"xl/sharedStrings.xml":       {Data: []byte(`<sst><si><t>ID</t></si></sst>`)},
+		"xl/a":                       {Data: []byte(`<w><sheetData>` + row + `</sheetData></w>`)},
+	})
+	if err := errors.Join(err, book.Close()); err != nil {
+		t.Fatal(err)
+	}
+	rows, err := xlsxRows(content.Bytes())
+	if err != nil || len(rows) != 1 || fmt.Sprint(rows[0].Texts()) != "[ID]" {
+		t.Errorf("got %d rows (%v); want one with only ID", len(rows), err)
 	}
 }

@@ -65,6 +65,9 @@ func TestWhoIsExpectedToGetNoZero(t *testing.T) {
 		{"Ben has simply handed in nothing", roster, "ada cy", ""},
 		{"a file may be Ben's", roster, "ada ben-final", "ben"},
 		{"it may be Ada's, who has another", roster, "ada ada-final", ""},
+		{"a file may be anybody's", roster, "x1 ada", "ben cy"},
+		{"a file names Ada, and has a part of Ben's name", roster, "ada ada_birch", "ben"},
+		{"the download lacks what Moodle shows", worksheet, "3", "1 2"},
 		{"a grade is locked", worksheet, "1", "2"},
 	} {
 		_, _, gaps := joined(t, test.roster, test.ids)
@@ -75,6 +78,18 @@ func TestWhoIsExpectedToGetNoZero(t *testing.T) {
 		if strings.Join(got, " ") != test.want {
 			t.Errorf("%s: got %v, want %q", test.name, gaps.WithoutZero, test.want)
 		}
+	}
+}
+
+func TestTheWorksheetGivesAGroupItsMembers(t *testing.T) {
+	roster, _, _ := joined(t, "Identifier,Full name,Group,Grade,Maximum Grade\n"+
+		"Participant 1,Ada Ash,Red,,100\nParticipant 2,Ben Birch,Red,,100\nParticipant 3,Cy Cedar,,,100\n", "")
+	class := []Student{
+		{ID: "7", Name: "Red", Program: "Red_7_assignsubmission_file"},
+		{ID: "3", Name: "Cy Cedar", Program: "Cy Cedar_3_assignsubmission_file"},
+	}
+	if roster.Join(class); len(class[0].Members) != 2 || class[1].Members != nil {
+		t.Errorf("got %+v", class)
 	}
 }
 

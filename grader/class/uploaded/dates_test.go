@@ -20,6 +20,18 @@ func TestAnotherTimeZoneIsNoResubmission(t *testing.T) {
 		{"German, and an hour later", before, "2. März 2026, 09:00|4. März 2026, 00:10|31. März 2026, 23:20", "1"},
 		{"west, and two hours later", before, "2 March 2026, 3:00 AM|3 March 2026, 3:10 PM|31 March 2026, 3:20 PM", "0"},
 		{"everybody a day later", before, "3 March 2026, 9:00 AM|4 March 2026, 11:10 PM|1 April 2026, 11:20 PM", "012"},
+		{
+			"one of two, an hour later", "2 March 2026, 9:00|3 March 2026, 9:10",
+			"2 March 2026, 10:00|3 March 2026, 9:10", "0",
+		},
+		{
+			"two on different days, two and three hours later", before,
+			"2 March 2026, 11:00 AM|4 March 2026, 2:10 AM|31 March 2026, 11:20 PM", "01",
+		},
+		{
+			"two of six, an hour later", before + "|" + before,
+			"2 March 2026, 10:00 AM|4 March 2026, 12:10 AM|31 March 2026, 11:20 PM|" + before, "01",
+		},
 		{"alone and earlier", "2 March 2026, 9:00 AM", "2 March 2026, 1:00 AM", ""},
 		{"alone and later", "2 March 2026, 9:00 AM", "2 March 2026, 11:00 AM", "0"},
 	} {

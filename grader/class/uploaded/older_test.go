@@ -31,6 +31,9 @@ func TestOnlyAnEvidentlyOlderSheetIsFound(t *testing.T) {
 	}{
 		{"before the first grade", graded(second), graded("-"), true},
 		{"another grade an hour before", graded(second + "|95"), graded("6 March 2026, 20:07|100"), true},
+		{"the same grade an hour before", graded(second + "|95"), graded("6 March 2026, 20:07|95"), false},
+		{"the same grade half an hour before", graded(second + "|95"), graded("6 March 2026, 20:37|95"), true},
+		{"a dash says nothing of the time zone", "-|" + second + "|95", "-|6 March 2026, 13:00|100", false},
 		{"before a resubmission", second + "|-", first + "|-", true},
 		{"Spanish and French", graded("martes, 7 de abril de 2026, 09:00"), graded("mardi 31 mars 2026, 09:00"), true},
 		{"Japanese", graded(third), graded("2026年 03月 6日(金曜日) 18:00"), true},
@@ -66,6 +69,35 @@ func TestOnlyAnEvidentlyOlderSheetIsFound(t *testing.T) {
 	sections := Rows{worksheet(graded("-"))[0], worksheet("-|-;" + graded(third))[1]}
 	if got := sections.FindOlderDate(worksheet(graded(second) + ";" + graded(second))); got == nil || got.Row != 1 {
 		t.Errorf("newer than one section's sheet, and older than the other's: got %+v", got)
+	}
+}
+
+func TestAGradeThatIsOnlyRoundedDifferentlyMayHaveTheSameDate(t *testing.T) {
+	exact, rounded := grade(8040), grade(8000)
+	rounded.Step = 100
+	for _, cells := range [][2]Grade{{exact, rounded}, {rounded, exact}} {
+		known := worksheet("2 March 2026, 21:00|6 March 2026, 21:07")
+		sheet := worksheet("2 March 2026, 21:00|6 March 2026, 20:07")
+		known[0].Snapshot.Cell, sheet[0].Snapshot.Cell = cells[0], cells[1]
+		if got := known.FindOlderDate(sheet); got != nil {
+			t.Errorf("%s, and then %s: got %+v", cells[0].Points, cells[1].Points, got)
+		}
+	}
+}
+
+func TestRowsWithoutAParticipantAreNotTakenForOneStudent(t *testing.T) {
+	sheet := worksheet("9 March 2026, 21:11|-;2 March 2026, 21:00|-")
+	sheet[0].Snapshot.Participant, sheet[1].Snapshot.Participant = "", ""
+	if got := sheet.FindOlderDate(sheet); got != nil {
+		t.Errorf("a sheet is older than itself: %+v", got)
+	}
+}
+
+func TestADateInAnUnknownLanguageNeedsAMonthAndAClock(t *testing.T) {
+	for text, want := range map[string]bool{"9 marca 2026, 09:00": true, "9 marca 2026": false, "9/2026 09:00": false} {
+		if _, _, got := parseTime(text); got != want {
+			t.Errorf("%s can be compared: %t", text, got)
+		}
 	}
 }
 
