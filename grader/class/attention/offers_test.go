@@ -78,3 +78,45 @@ func TestWhatAcceptingIsSaidToDo(t *testing.T) {
 		}
 	}
 }
+
+func TestWorkThatPointsHideIsNotAcceptedAlongWithOthers(t *testing.T) {
+	ada := AttentionEntry{ID: "ada", HidesWork: true}
+	for _, test := range []struct {
+		name  string
+		other AttentionEntry
+		want  string
+	}{
+		{"Ben has an ordinary entry", AttentionEntry{ID: "ben"}, "ben"},
+		{"his points hide work too", AttentionEntry{ID: "ben", HidesWork: true}, "ada ben"},
+		{"his entry cannot be accepted", AttentionEntry{ID: "ben", Stays: true}, "ada"},
+	} {
+		got := Concern{Entries: []AttentionEntry{ada, test.other}}.acceptChoices("out")
+		if len(got) != 2 || got[1].Command != "isrgrade decide out "+test.want+" --accept" {
+			t.Errorf("%s: got %+v", test.name, got)
+		}
+	}
+}
+
+func TestAScoreThatManyStudentsShareIsNamed(t *testing.T) {
+	var c Concern
+	for id := range strings.SplitSeq("abcdefghijkl", "") {
+		c.Entries = append(c.Entries, AttentionEntry{ID: id, Score: "0"})
+	}
+	if got := c.effectOfAccepting(); got != "to keep the score of 0:" {
+		t.Errorf("got %q", got)
+	}
+}
+
+func TestPointsAreOfferedOnlyForTheEntriesThatHaveAnOffer(t *testing.T) {
+	c := Concern{Entries: []AttentionEntry{{ID: "ada", Offer: PointsOffer{Note: "oral"}}, {ID: "ben", Problem: "late"}}}
+	if got := c.pointsChoice("out", "to"); len(got) != 1 || !strings.Contains(got[0].Command, "ada --points N") {
+		t.Errorf("got %+v", got)
+	}
+}
+
+func TestEntriesWithoutAKeyAreNotGrouped(t *testing.T) {
+	entries := []AttentionEntry{{}, {ID: "ada"}, {}, {ID: "ada"}, {ID: "ben"}}
+	if got := groupBy(entries, func(e AttentionEntry) string { return e.ID }); len(got) != 4 {
+		t.Errorf("got %d groups, want 4", len(got))
+	}
+}

@@ -1,12 +1,15 @@
 package attention
 
 import (
+	"slices"
 	"testing"
 	"time"
 
 	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/class/uploaded"
+	"isrgrade/grader/result"
 )
 
 // adasSubmissions is the entry about a student who has handed in both ada and ada-2.
@@ -109,6 +112,42 @@ func TestAGroupsSubmissionStillCountsIfAMembersOwnIsChosen(t *testing.T) {
 	}
 }
 
+func TestTwoRowsMakeAGroupOnlyIfTheyAreOfTwoStudents(t *testing.T) {
+	for second, want := range map[string]bool{"ada": false, "ben": true} {
+		r := StudentRecord{Rows: uploaded.Rows{{Keys: []string{"ada"}}, {Keys: []string{second}}}}
+		if got := r.isGroup(); got != want {
+			t.Errorf("ada and %s are a group: %t", second, got)
+		}
+	}
+}
+
+func TestOnlyASubmissionWithAResultInThisFolderDisplacesAnother(t *testing.T) {
+	otherShard := manifest.Shard{Index: 1, Count: 2}
+	if otherShard.Has("ada") {
+		otherShard.Index = 2
+	}
+	for _, test := range []struct {
+		name string
+		run  manifest.Manifest
+		want string
+	}{
+		{"it is graded", manifest.Manifest{}, "ada"},
+		{"--only has left it out", manifest.Manifest{Ungraded: []string{"ada"}}, ""},
+		{"another shard has it", manifest.Manifest{Shard: otherShard}, ""},
+	} {
+		test.run.Submissions = []students.Student{{ID: "ada", Program: "a.c"}, {ID: "ada-2", Program: "b.c"}}
+		store := decision.Store{}.Clone()
+		store.SheetEntries = []decision.Entry{adasSubmissions("ada"), adasSubmissions("ada-2")}
+		store.Add(decision.Record{
+			Kind: decision.Commanded, Student: test.run.Submissions[0],
+			Adjustment: decision.Adjustment{Points: new(result.Points(8500))},
+		})
+		if got := Displaced(test.run, store)["ada-2"]; got != test.want {
+			t.Errorf("%s: %q counts in place of ada-2", test.name, got)
+		}
+	}
+}
+
 func TestWhenASubmissionThatNamesAStudentIsSomebodyElses(t *testing.T) {
 	decided := func(isAccepted bool, key string) *StudentRecord {
 		seen := decision.Facts{Entries: []string{key}}
@@ -123,6 +162,7 @@ func TestWhenASubmissionThatNamesAStudentIsSomebodyElses(t *testing.T) {
 		{"it has its own row", &StudentRecord{Rows: uploaded.Rows{{}}}, true},
 		{"it is left out of the roster", decided(true, keyNotInRoster), true},
 		{"it is left out of the sheet", decided(true, decision.KeyNotInSheet), true},
+		{"a copy of the results says that it is decided", &StudentRecord{Result: &Summary{IsDecided: true}}, true},
 		{"only its zero is accepted", decided(true, decision.KeyZero), false},
 		{"an override only has a note on it", decided(false, keyNotInRoster), false},
 	} {
@@ -181,13 +221,15 @@ func TestOnlyItsOwnKindOfAnswerRemovesAnEntryAboutOtherWork(t *testing.T) {
 	}
 }
 
-func TestAChoiceStandsIfTheOtherSubmissionHasLeftNoRecord(t *testing.T) {
-	class := classWithTwoOfAda()
-	acceptsAt("ada", 2)(&class)
-	class.Summaries = class.Summaries[:1]
-	class.Notices.Sheets.SheetEntries = []decision.Entry{adasSubmissions("ada")}
-	if got := Conclude(*Records(class)[0]); got.Hold != nil {
-		t.Errorf("ada is held: %s", got.Hold.Reason())
+func TestNobodyIsHeldForASubmissionThatHasLeftNoRecord(t *testing.T) {
+	for _, accepted := range []string{"ada", "ben"} {
+		class := classWithTwoOfAda()
+		acceptsAt(accepted, 2)(&class)
+		class.Summaries = slices.Delete(class.Summaries, 1, 2)
+		class.Notices.Sheets.SheetEntries = []decision.Entry{adasSubmissions("ada")}
+		if got := Conclude(*Records(class)[0]); got.Hold != nil {
+			t.Errorf("after %s was accepted, ada is held: %s", accepted, got.Hold.Reason())
+		}
 	}
 }
 

@@ -3,6 +3,7 @@ package attention
 import (
 	"testing"
 
+	"isrgrade/grader/internal/findings"
 	"isrgrade/grader/result"
 )
 
@@ -27,5 +28,33 @@ func TestAFaultThatShowsOnlyInAllRulesCasesBelongsToNoStage(t *testing.T) {
 			stage != row.stage {
 			t.Errorf("%+v: got %q in the stage %q", row, title, stage)
 		}
+	}
+}
+
+func TestOnlyAnUnexplainedFirstFindingIsTaggedWithItsStage(t *testing.T) {
+	const unknown = "the program prints a wrong reply of unknown cause"
+	unexplained, other := findings.Finding{Kind: findings.Unexplained}, findings.Finding{Title: "the program crashes"}
+	for _, test := range []struct {
+		name, nextStage string
+		shown           []findings.Finding
+		want            string // the title of the last tag
+	}{
+		{"it is the first", "2-fetch", []findings.Finding{unexplained}, "the program first goes wrong in 2-fetch"},
+		{"it follows another", "2-fetch", []findings.Finding{other, unexplained}, unknown},
+		{"all stages pass", "", []findings.Finding{unexplained}, unknown},
+		{"the first is explained", "2-fetch", []findings.Finding{other}, other.Title},
+	} {
+		got := tagsOf(result.Result{NextStage: test.nextStage}, test.shown)
+		if len(got) != len(test.shown) || got[len(got)-1].Title != test.want {
+			t.Errorf("%s: got %+v", test.name, got)
+		}
+	}
+}
+
+func TestAHiddenCaseCountsForItsOwnStageWhateverItsName(t *testing.T) {
+	r := result.Result{NextStage: "hidden"}
+	r.Cases = []result.CaseResult{{Name: "hidden/all-rules-1", Stage: "hidden", Hidden: true}}
+	if _, stage := firstFailure(r); stage != "hidden" {
+		t.Errorf("got the stage %q", stage)
 	}
 }

@@ -67,3 +67,18 @@ func TestAnEntryIsSafeToPrint(t *testing.T) {
 		}
 	})
 }
+
+func TestARightProgramHasNoCauseOfZeroEvenIfNoCaseHasPoints(t *testing.T) {
+	if got := Summarize(assessment.Assessment{Verdict: result.Accepted, Notes: []string{"a note"}}).Cause; got != "" {
+		t.Errorf("got %q", got)
+	}
+}
+
+func TestOnlySettingsThatDifferFromTheAssignmentsAreNoted(t *testing.T) {
+	for _, differs := range [][]string{nil, {"dialect"}} {
+		got := Summarize(assessment.Assessment{FolderSettings: &result.FolderSettings{Differs: differs}})
+		if got.HasOtherSettings != (differs != nil) {
+			t.Errorf("if %q differ: got %t", differs, got.HasOtherSettings)
+		}
+	}
+}

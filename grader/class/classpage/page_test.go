@@ -139,3 +139,19 @@ func TestOnlyALongConcernOfALongListIsFolded(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyALongHeadingWithCommandsIsFolded(t *testing.T) {
+	concern := func(count int, stays bool) attention.Concern {
+		c := attention.Concern{Title: "late"}
+		for i := range count {
+			c.Entries = append(c.Entries, attention.AttentionEntry{ID: fmt.Sprint(i), Stays: stays})
+		}
+		return c
+	}
+	views := concernViews(attention.Attention{concern(5, false), concern(2, false), concern(5, true)}, nil)
+	for i, want := range []bool{true, false, false} {
+		if views[i].IsFolded != want {
+			t.Errorf("heading %d is folded: %t", i, !want)
+		}
+	}
+}

@@ -8,14 +8,15 @@ import (
 func TestWhichQuestionsAboutOtherWorkACommandAnswers(t *testing.T) {
 	ungraded, notDownloaded := Entry{Kind: KindUngraded}.Key(), Entry{Kind: KindNotDownloaded}.Key()
 	several, named := Entry{Kind: KindSeveral}.Key(), Entry{Kind: KindNamed}.Key()
-	all := []string{ungraded, notDownloaded, several, named, KeyLate}
+	lostChoice := Entry{Kind: KindLostChoice}.Key()
+	all := []string{ungraded, notDownloaded, several, named, lostChoice, KeyLate}
 	for _, test := range []struct {
 		name          string
 		set           Adjustment
 		settled, want []string
 	}{
 		{"an acceptance", Adjustment{Reviewed: true}, nil, all},
-		{"points", Adjustment{Points: points("5")}, nil, []string{several, named, KeyLate}},
+		{"points", Adjustment{Points: points("5")}, nil, []string{several, named, lostChoice, KeyLate}},
 		{"a deduction", Adjustment{Deduct: points("5")}, nil, []string{KeyLate}},
 		{"one after an acceptance", Adjustment{Deduct: points("5")}, []string{ungraded}, []string{ungraded, KeyLate}},
 	} {

@@ -135,3 +135,18 @@ func TestAPreviewRemembersAZeroOnlyIfItWasWrittenToAFile(t *testing.T) {
 		}
 	}
 }
+
+func TestWhichFileAChoiceOfProgramNames(t *testing.T) {
+	for _, test := range []struct {
+		name, program, file string
+		want                bool
+	}{
+		{"the same file, as a shell completes it", "./a.c", "a.c", true},
+		{"another file", "b.c", "a.c", false},
+		{"no choice, and the whole folder is graded", "", ".", false},
+	} {
+		if got := NamesFile(test.program, test.file); got != test.want {
+			t.Errorf("%s: got %t", test.name, got)
+		}
+	}
+}

@@ -35,6 +35,11 @@ func TestTheRuleForMergingCommands(t *testing.T) {
 		{"so does one in a copy", conflict + "; b merge m; b points 75; m merge b", "score set to 75", ""},
 		{"or giving way", conflict + "; b points 85; m merge b", "score set to 85", ""},
 		{"a copy shows the conflict too", conflict + "; c merge m; m2 merge c; m merge m2", "score set to 85", "score set to 85 here, but score set to 70 in b"},
+		{
+			"a conflict stays if two copies have gone on without ending it",
+			conflict + "; c merge m; d points 85; m merge d; e points 85; c merge e; m merge c",
+			"score set to 85", "score set to 85 here, but score set to 70 in b",
+		},
 		{"a decision that was replaced is no conflict", "m points 85; b points 70; b merge m; m points 90; m merge b", "score set to 90", "score set to 90 here, but score set to 70 in b"},
 	} {
 		if got, listed := newTeam().do(test.steps).state("m"); got != test.want || listed != test.listed {

@@ -61,6 +61,14 @@ func TestTheFirstWriteRaisesTheSchema(t *testing.T) {
 	}
 }
 
+func TestADecisionDoesNotReplaceADamagedRun(t *testing.T) {
+	f := folderWith(t, files{"state/run.json": "{"})
+	err := (&Writer{Folder: f}).WriteDecisions(decision.Store{})
+	if text, _ := os.ReadFile(f.path(manifestFile)); string(text) != "{" {
+		t.Errorf("the manifest is now %s (%v)", text, err)
+	}
+}
+
 func TestShortCommandsWaitForEachOther(t *testing.T) {
 	f, errs := folderWith(t, nil), make([]error, 4)
 	var commands sync.WaitGroup

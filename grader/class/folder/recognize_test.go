@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"runtime"
 	"testing"
+
+	"isrgrade/grader/class/journal"
 )
 
 type files = map[string]string
@@ -86,6 +88,11 @@ func TestADamagedFileIsAnErrorAndAMissingOneIsNot(t *testing.T) {
 		if read(folderWith(t, files{"state/" + name: "{"})) == nil {
 			t.Errorf("a damaged %s is read", name)
 		}
+	}
+	text := string(journal.WithChecksum([]byte(`{"origin": "hidden"}`)))
+	intact := folderWith(t, files{"state/" + rosterFile: text, "state/" + casesFile("hidden"): text})
+	if err := errors.Join(roster(intact), storedCases(intact)); err != nil {
+		t.Errorf("with intact files: %v", err)
 	}
 	if err := storedCases(folderWith(t, files{"state": ""})); err != nil {
 		t.Errorf("with a file in the place of the state: %v", err)

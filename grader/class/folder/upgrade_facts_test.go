@@ -9,6 +9,8 @@ import (
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/journal"
 	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/students"
+	"isrgrade/grader/result"
 	"isrgrade/internal/lists"
 )
 
@@ -173,6 +175,81 @@ func TestACommandOfAReleaseWithoutALogRemembersItsShard(t *testing.T) {
 		if got != "score set to 85" || len(merged) != test.inShards ||
 			len(store.DescribeHistory("ada", 0)) != test.history {
 			t.Errorf("%s: the decision is %q, after %q", test.name, got, store.DescribeHistory("ada", 0))
+		}
+	}
+}
+
+func TestAnAcceptanceOfAReleaseWithoutALogRemembersItsShard(t *testing.T) {
+	const accepted = `{"ada": {"student": {"id": "ada"}}}`
+	for fields, want := range map[string]int{`"commands": ` + accepted: 0, `"merged_commands": ` + accepted: 1} {
+		log := storeOf(t, fields).Log
+		merged := lists.Filter(log, func(r decision.Record) bool { return r.Kind == decision.Merged })
+		if len(merged) != want {
+			t.Errorf("%s: got the merges %+v", fields, merged)
+		}
+	}
+}
+
+func TestAShardsCommandOfAnEarlyReleaseAcceptsNothingByTheWay(t *testing.T) {
+	ours := decision.Record{Adjustment: decision.Adjustment{Note: "late"}}
+	got := withShardFacts(ours, decision.Record{}, decision.Adjustment{}, ours.Adjustment, true)
+	if got.Adjustment.Reviewed {
+		t.Errorf("got %+v", got)
+	}
+}
+
+func TestWhatFollowsACommandInTheLogOfAnEarlyRelease(t *testing.T) {
+	const here, shard = "", "1/2"
+	record := func(kind decision.Kind, shard, id string) storedRecord {
+		return storedRecord{decision.Record{Kind: kind, Student: students.Student{ID: id}}, shard}
+	}
+	gives := func(shard, id string, points result.Points) storedRecord {
+		r := record(decision.Commanded, shard, id)
+		r.Adjustment.Points, r.Facts.Files = new(100*points), "old"
+		return r
+	}
+	newDigest := func(shard string) storedRecord {
+		r := record(decision.CommandFacts, shard, "ada")
+		r.Facts.Files = "new"
+		return r
+	}
+	moves := func(kind decision.Kind, from, to string) storedRecord {
+		r := record(kind, here, to)
+		r.FormerID = from
+		return r
+	}
+	type log = []storedRecord
+	for _, test := range []struct {
+		name    string
+		records log
+		want    string // Ada's points, the files that they are for, and the number of her decisions
+	}{
+		{"our command gets a new digest", log{gives(here, "ada", 85), newDigest(here)}, "85 new 1"},
+		{"a shard cannot give it one", log{gives(here, "ada", 85), newDigest(shard)}, "85 old 1"},
+		{"a shard's own command gets one", log{gives(shard, "ada", 70), newDigest(shard)}, "70 new 1"},
+		{
+			"our command still wins under a new id",
+			log{gives(here, "501", 85), moves(decision.Moved, "501", "ada"), gives(shard, "ada", 70)}, "85 old 2",
+		},
+		{
+			"or if the new id had a command already",
+			log{
+				gives(here, "ada", 85), gives(here, "501", 60), moves(decision.Moved, "ada", "501"),
+				gives(shard, "ada", 70),
+			},
+			"85 old 1",
+		},
+		{
+			"or if only an override has moved",
+			log{gives(here, "ada", 85), moves(decision.OverrideFacts, "ada", "501"), gives(shard, "ada", 70)},
+			"85 old 1",
+		},
+	} {
+		store := storedFacts{Records: test.records}.upgraded()
+		c := store.Commands["ada"]
+		got := fmt.Sprint(c.Adjustment.Points, " ", c.Facts.Files, " ", len(store.History["ada"]))
+		if got != test.want {
+			t.Errorf("%s: got %s, want %s", test.name, got, test.want)
 		}
 	}
 }

@@ -45,6 +45,9 @@ func TestOnlyTheFirstReleasesLinesCountWithoutAChecksum(t *testing.T) {
 	if got := journalWithLines(t, sealed(edited("ada", ""))).ByID; len(got) != 0 {
 		t.Errorf("a line without an id gives %v", got)
 	}
+	if got := journalWithLines(t, edited(`"accepted"`, `""`)).ByID; len(got) != 0 {
+		t.Errorf("an old line without a verdict gives %v", got)
+	}
 }
 
 func TestOnlyTheFirstReleasesKeysForTheSameCasesAreConverted(t *testing.T) {

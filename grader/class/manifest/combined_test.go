@@ -32,6 +32,11 @@ func TestWhatACommandAndAnOverrideDecideTogether(t *testing.T) {
 			name: "a deduction with a note", command: set{Deduct: five, Note: "late"},
 			does: "5 points deducted", reviewed: true,
 		},
+		{name: "an acceptance", command: set{Reviewed: true}, does: "accepted", reviewed: true},
+		{
+			name: "a command has chosen a program", command: set{Program: "b.c"}, choice: "b.c",
+			does: "graded b.c", reviewed: true,
+		},
 		{name: "a chosen program", override: set{Program: "b.c"}, choice: "b.c", does: "graded b.c"},
 		{name: "it is gone", override: set{Program: "b.c"}, does: "the submission no longer has b.c"},
 		{

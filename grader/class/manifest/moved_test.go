@@ -39,6 +39,19 @@ func TestWhereAFileIsAfterItsAssignmentWasCopiedOrMoved(t *testing.T) {
 			t.Errorf("%s: got %s, want %s", test.name, got, test.want)
 		}
 	}
+
+	t.Chdir(filepath.Join(root, "lab"))
+	file, out := filepath.Join(root, original), filepath.Join(root, "lab/graded")
+	for _, test := range []struct{ name, stored, file, want string }{
+		{"a run without a settings file", out, file, filepath.Join(root, copied)},
+		{"one by an older release", "", file, file},
+		{"a relative path", out, "grading.yaml", "grading.yaml"},
+	} {
+		got := Manifest{Out: test.stored}.Relocate(test.file, filepath.Join(root, "copy/graded"))
+		if got != test.want {
+			t.Errorf("%s: got %s, want %s", test.name, got, test.want)
+		}
+	}
 }
 
 func TestTheTotalIsStatedEvenIfItIs100(t *testing.T) {

@@ -60,7 +60,7 @@ func TestWhatIsAStepBack(t *testing.T) {
 	accepted := decidedForAda(decision.Adjustment{Reviewed: true}, listed)
 	for _, test := range []struct {
 		name              string
-		from, to          string
+		from, to, program string
 		upload            int64
 		pinned, sameFiles bool
 		newest            *Seen
@@ -84,6 +84,21 @@ func TestWhatIsAStepBack(t *testing.T) {
 			want: true,
 		},
 		{name: "old files without a number", from: "v3", to: "v1", newest: seen(5, "v1"), want: true},
+		{
+			name: "an earlier commit lacks only a file of feedback",
+			from: "v3", to: "v1", program: "p", newest: &Seen{students.Version{Program: "p"}, "v3"},
+			want: false,
+		},
+		{
+			name: "an old download after the chosen submission has left",
+			from: "v3", to: "v1", rollback: &Rollback{Files: "v3", Newer: "other", LostChoice: "ada-2"},
+			want: true,
+		},
+		{
+			name: "the newest files return after a merge has undone a step back",
+			from: "v2", to: "v3", rollback: &Rollback{Files: "v2", Newer: "v3", Reverted: true},
+			want: false,
+		},
 		{name: "a choice of program is undone", from: "v3", to: "v1", sameFiles: true, want: false},
 		{name: "the grader has always failed on the files", to: "v4", sameFiles: true, want: false},
 		{
@@ -122,12 +137,39 @@ func TestWhatIsAStepBack(t *testing.T) {
 		t.Run(test.name, func(t *testing.T) {
 			last, store := adasFolder(test.rollback, test.newest, test.decided)
 			change := FileChange{ID: "ada", From: test.from, To: test.to, SameFiles: test.sameFiles}
-			change.Version = students.Version{Upload: test.upload, IsPinned: test.pinned}
+			change.Version = students.Version{Upload: test.upload, IsPinned: test.pinned, Program: test.program}
 			_, got := last.RollbackAfter(change, store, results)
 			if got != test.want {
 				t.Errorf("is a step back: got %t, want %t", got, test.want)
 			}
 		})
+	}
+}
+
+func TestASubmissionIsHeldWhileTheOneChosenInItsPlaceIsGone(t *testing.T) {
+	lost := &Rollback{Files: "v3", LostChoice: "ada-2"}
+	for _, test := range []struct {
+		name, chosen, class, to string
+		rollback                *Rollback
+		sameFiles, want         bool
+	}{
+		{"the chosen one has left", "ada-2", "ada ben", "v3", nil, true, true},
+		{"it is still there", "ada-2", "ada ada-2 ben", "v3", nil, true, false},
+		{"none was chosen", "", "ada ben", "v3", nil, true, false},
+		{"none was, but the files had gone back", "", "ada ben", "v3", &Rollback{Files: "v3"}, true, false},
+		{"new files have replaced both", "ada-2", "ada ben", "v4", nil, false, false},
+		{"it is still gone in the next run", "", "ada ben", "v3", lost, false, true},
+		{"and another program of the same files is chosen", "", "ada ben", "v4", lost, true, true},
+		{"and Ada has handed in again", "", "ada ben", "v4", lost, false, false},
+		{"it is back", "", "ada ada-2 ben", "v3", lost, true, false},
+	} {
+		last, store := adasFolder(test.rollback, nil, nil)
+		store.Shown["ada-2"] = decision.Facts{Files: "other"}
+		change := FileChange{ID: "ada", From: "v3", To: test.to, SameFiles: test.sameFiles}
+		class := students.NewDirectory(classOf(test.class))
+		if _, got := last.RollbackFromChoice(change, test.chosen, class, store); got != test.want {
+			t.Errorf("%s: is held: %t", test.name, got)
+		}
 	}
 }
 

@@ -1,10 +1,15 @@
 package merge
 
 import (
+	"os"
+	"path/filepath"
+	"strings"
 	"testing"
+	"time"
 
 	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/folder"
 	"isrgrade/grader/class/journal"
 	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/class/students"
@@ -128,18 +133,67 @@ func TestAnIDMustStandForTheSameSubmissionInBothFolders(t *testing.T) {
 	}
 }
 
+func TestAStudentWhomOnlyTheCopyHasIsNoClashOfIDs(t *testing.T) {
+	ours, theirs := &Source{Run: runOfTwo()}, &Source{Run: runOfTwo()}
+	ours.Run.Submissions = ours.Run.Submissions[1:]
+	if err := Into(Target{Source: ours}).checkIDs(FolderSet{theirs}); err != nil {
+		t.Error(err)
+	}
+}
+
+func TestAnOverrideMustNotKeepItsNumberUnderAnotherTotal(t *testing.T) {
+	const twenty = result.Total(2000)
+	for _, test := range []struct {
+		name        string
+		ourTotal    result.Total
+		theirPoints result.Points
+		isRefused   bool
+	}{
+		{"18 of 100 has become 18 of 20", 0, 1800, true},
+		{"it was converted", 0, 360, false},
+		{"our folder has already moved to 20", twenty, 1800, false},
+	} {
+		ours, theirs := &Source{Run: runOfTwo()}, &Source{Run: runOfTwo()}
+		ours.Run.Total, theirs.Run.Total = test.ourTotal, twenty
+		ours.Run.Overrides = decision.Overrides{"ada": {Points: new(result.Points(1800))}}
+		theirs.Run.Overrides = decision.Overrides{
+			"ada": {Points: &test.theirPoints, OutOf: twenty}, "ben": {Note: "ok"},
+		}
+		if err := Into(Target{Source: ours}).checkOverrides(FolderSet{theirs}); (err != nil) != test.isRefused {
+			t.Errorf("%s: got the error %v", test.name, err)
+		}
+	}
+}
+
+func TestAReportStandsForItsFolder(t *testing.T) {
+	out := t.TempDir()
+	if err := os.WriteFile(filepath.Join(out, folder.CSVFile), nil, 0o644); err != nil {
+		t.Fatal(err)
+	}
+	for name, want := range map[string]string{
+		".": "is also the output folder", folder.CSVFile: "is also the output folder",
+		"typo": "is not the output folder",
+	} {
+		_, err := Open(filepath.Join(out, name), out, folder.Upgrader{})
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: got the error %v", name, err)
+		}
+	}
+}
+
 func TestWhatAMergeSaysOfTheOverridesOfACopy(t *testing.T) {
 	type set = decision.Adjustment
 	deduction := set{Deduct: new(result.Points(500))}
 	for _, test := range []struct {
-		name             string
-		ours, theirs     set
-		isNew, isRefused bool
-		taken            int
+		name                         string
+		ours, theirs                 set
+		isNew, weAreLater, isRefused bool
+		taken                        int
 	}{
 		{name: "both have it", ours: deduction, theirs: deduction},
 		{name: "only the copy has it", theirs: deduction, taken: 1},
 		{name: "our folder is new", theirs: deduction, isNew: true},
+		{name: "only an earlier copy chose a program", theirs: set{Program: "b.c"}, weAreLater: true, taken: 1},
 		{name: "the copy has graded another program than we chose", ours: set{Program: "b.c"}, isRefused: true},
 	} {
 		t.Run(test.name, func(t *testing.T) {
@@ -154,6 +208,9 @@ func TestWhatAMergeSaysOfTheOverridesOfACopy(t *testing.T) {
 			ours := folderWith(test.ours)
 			if test.isNew {
 				ours.Store.Shown = nil
+			}
+			if test.weAreLater {
+				ours.Run.Time = time.Unix(9, 0)
 			}
 			m := Into(Target{Source: ours})
 			err := m.Add(FolderSet{folderWith(test.theirs)})

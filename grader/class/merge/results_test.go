@@ -129,6 +129,7 @@ func TestAMergeSaysWhenItKeptNewerFiles(t *testing.T) {
 			"an earlier copy with the old cases only chose another program",
 			twoFolders{ours: "1", theirs: "1 2", weAreLater: true, choseProgram: true, otherCases: true}, 0,
 		},
+		{"the copy lacks Ada, whose program we chose", twoFolders{ours: "1", weChoseProgram: true, lacksAda: true}, 1},
 		{"both folders have the same files", twoFolders{ours: "1", theirs: "1", weAreLater: true}, 0},
 	} {
 		t.Run(test.name, func(t *testing.T) {
@@ -160,6 +161,24 @@ func TestTheSettingsAreThoseOfTheFolderThatWasGradedLast(t *testing.T) {
 				t.Errorf("takes the copy's settings: got %t, want %t", got, test.want)
 			}
 		})
+	}
+}
+
+func TestAnEarlierCopyOfAnotherSectionBringsNoStudentWithoutFiles(t *testing.T) {
+	folders := twoFolders{weAreLater: true, weRemovedAda: true, otherSection: true}
+	ours, theirs := gradedFolder(t, folders.ourRun(), ""), gradedFolder(t, folders.theirRun(), "")
+	theirs.Run.Submissions[0].Program = ""
+	m := Into(Target{Source: ours})
+	if m.addResults(FolderSet{theirs}, theirs.Run); m.HolderOf("ada") == theirs {
+		t.Errorf("took Ada, who only had points there: %+v", m.Run.Submissions)
+	}
+}
+
+func TestAnInterruptedFolderTakesTheSettingsOfTheLatestCopy(t *testing.T) {
+	m, latest := twoFolders{weWereInterrupted: true}.merge(t)
+	earlier := gradedFolder(t, twoFolders{}.ourRun(), "")
+	if m.addResults(FolderSet{earlier}, earlier.Run); m.Settings != latest {
+		t.Error("took the settings of the copy that was merged last")
 	}
 }
 

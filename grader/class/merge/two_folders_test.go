@@ -22,13 +22,13 @@ type twoFolders struct {
 	ourUpload, theirUpload int64
 	ourRoster, theirRoster bool
 
-	weAreLater, weWereInterrupted, weRemovedAda bool
+	weAreLater, weWereInterrupted, weRemovedAda, weChoseProgram bool
 
 	// These fields describe the copy.
-	otherCases, otherSettings, otherSection bool
-	ungraded, pinned, choseProgram          bool
-	wentBack                                bool // Ada's files went back from version 2 to version 1.
-	settled                                 bool // A step back has been dealt with.
+	otherCases, otherSettings, otherSection  bool
+	ungraded, pinned, choseProgram, lacksAda bool
+	wentBack                                 bool // Ada's files went back from version 2 to version 1.
+	settled                                  bool // A step back has been dealt with.
 }
 
 func (s twoFolders) ourRun() manifest.Manifest {
@@ -36,6 +36,9 @@ func (s twoFolders) ourRun() manifest.Manifest {
 	run.Time = time.Unix(0, 0)
 	if s.weAreLater {
 		run.Time = time.Unix(9, 0)
+	}
+	if s.weChoseProgram {
+		run.Programs, run.Key.Suite = map[string]string{"ada": "other.c"}, "ours"
 	}
 	if s.weRemovedAda {
 		run.Submissions = []students.Student{{ID: "ben", Program: "ben.c"}}
@@ -57,6 +60,9 @@ func (s twoFolders) theirRun() manifest.Manifest {
 	}
 	if s.choseProgram {
 		run.Programs = map[string]string{"ada": "other.c"}
+	}
+	if s.lacksAda {
+		run.Submissions = []students.Student{{ID: "ben", Program: "ben.c"}}
 	}
 	if s.ungraded {
 		run.Ungraded = []string{"ada"}

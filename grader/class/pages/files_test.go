@@ -1,6 +1,7 @@
 package pages
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"slices"
@@ -21,7 +22,9 @@ func folderWith(t *testing.T, files map[string]string) string {
 		t.Fatal(err)
 	}
 	for name, text := range files {
-		if err := os.WriteFile(filepath.Join(out, name), []byte(text), 0o644); err != nil {
+		file := filepath.Join(out, name)
+		err := errors.Join(os.MkdirAll(filepath.Dir(file), 0o755), os.WriteFile(file, []byte(text), 0o644))
+		if err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -111,6 +114,7 @@ func TestWithoutADigestAnEditIsKnownByTheSize(t *testing.T) {
 		{"another size", folder.CSVFile, map[string]int64{folder.CSVFile: 9}, true},
 		{"the same size", folder.CSVFile, map[string]int64{folder.CSVFile: 2}, false},
 		{"no record", folder.CSVFile, nil, false},
+		{"a folder in its place", folder.CSVFile + "/a", map[string]int64{folder.CSVFile: 9}, false},
 		{"no file", "other", map[string]int64{folder.CSVFile: 9}, false},
 	} {
 		out := folderWith(t, map[string]string{test.file: "id"})
