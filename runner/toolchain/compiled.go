@@ -69,7 +69,7 @@ func (c Compiled) Products() []string {
 // [Prepare], including the error of a failed build. All results share one build folder, so closing one closes all.
 func (c Compiled) Prepare(ctx context.Context, product string) (Prepared, error) {
 	prepared, err := c.common, c.err
-	if err == nil && c.build != nil {
+	if c.build != nil {
 		prepared, err = c.prepareProduct(ctx, product)
 		err = failure.WithSubject(c.submission.Path, err)
 	}

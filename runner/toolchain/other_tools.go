@@ -59,7 +59,7 @@ func (p preparer) compileWith(ctx context.Context, submission Submission, tool l
 }
 
 // HasOtherTools reports whether the program was built, and other tools could build it too.
-func (c Compiled) HasOtherTools() bool { return c.err == nil && len(c.untriedTools()) > 0 }
+func (c Compiled) HasOtherTools() bool { return len(c.untriedTools()) > 0 }
 
 // untriedTools returns the other tools of the language that come after the one that built the program.
 func (c Compiled) untriedTools() []lang.OtherTool {

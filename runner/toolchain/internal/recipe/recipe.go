@@ -123,10 +123,10 @@ func recognizeSources(folder string, languages []lang.Language) (Recipe, bool, e
 	return r, err == nil, err
 }
 
-// keepMainFile reduces r.Sources to the main file if the language, like Python, loads the other files by
-// itself. It changes nothing if all sources are passed to the compiler together.
+// keepMainFile reduces r.Sources to the main file. It is for a language that, like Python, loads the other files by
+// itself.
 func (r Recipe) keepMainFile() (Recipe, error) {
-	if r.Language.CompileTogether || len(r.Sources) == 1 {
+	if len(r.Sources) == 1 {
 		return r, nil
 	}
 	main, ok := lang.PickMain(r.Sources, r.Language.MainStems, fileinfo.Stem)
