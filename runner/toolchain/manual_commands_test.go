@@ -43,7 +43,7 @@ func TestWhichCommandRunsAProgramByHand(t *testing.T) {
 		want                            string
 	}{
 		{"a script", "Python", "main.py", "python3 main.py", false, false, "main.py"},
-		{"one with a search path", "Python", "main.py", "python3 main.py", true, false, "main.py"},
+		{"one with a search path", "Python", "main.py", "python3 main.py", true, false, "python3 main.py"},
 		{"one with the argument -m", "Python", "main.py", "python3 main.py -m", false, false, "main.py"},
 		{"a module", "Python", "isr/main.py", "python3 -m isr.main", true, false, "-m isr.main"},
 		{"a module whose copy was moved", "Python", "hw/main.py", "python3 -m hw.main", true, false, ""},

@@ -16,16 +16,22 @@ import (
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
-// builtFrom returns a program as if it had been built from the given files.
-func builtFrom(t *testing.T, language, main string, files map[string]string) Prepared {
+func writeTexts(t *testing.T, root string, files map[string]string) {
 	t.Helper()
-	root, all := t.TempDir(), fstest.MapFS{}
+	all := fstest.MapFS{}
 	for name, text := range files {
 		all[name] = &fstest.MapFile{Data: []byte(text)}
 	}
 	if err := os.CopyFS(root, all); err != nil {
 		t.Fatal(err)
 	}
+}
+
+// builtFrom returns a program as if it had been built from the given files.
+func builtFrom(t *testing.T, language, main string, files map[string]string) Prepared {
+	t.Helper()
+	root := t.TempDir()
+	writeTexts(t, root, files)
 	state := &buildState{
 		dir:    workspace.Dir{Src: root, ProgramDir: root},
 		recipe: recipe.Recipe{Language: lang.Named(language), Sources: []string{main}},
@@ -50,6 +56,15 @@ func TestWhichSourcesMayBeEdited(t *testing.T) {
 	})
 	p.build.recipe.UnusedSources = []string{"try.c"}
 	if _, got := p.EditableSources(); strings.Join(got, " ") != "main.c isr.c isr.h log_old.h" {
+		t.Errorf("got %q", got)
+	}
+}
+
+func TestALibraryThatAScriptLoadsIsNotEdited(t *testing.T) {
+	p := builtFrom(t, "JavaScript", "main.js", map[string]string{
+		"main.js": "require('./node_modules/pad/index.js')\n", "node_modules/pad/index.js": "",
+	})
+	if _, got := p.EditableSources(); strings.Join(got, " ") != "main.js" {
 		t.Errorf("got %q", got)
 	}
 }
@@ -159,6 +174,16 @@ func TestAnInstalledCopyOfALibraryIsNotTheStudentsOwnModule(t *testing.T) {
 	}
 }
 
+func TestTheImportsOfAnInstalledLibraryAreNotTheStudents(t *testing.T) {
+	p := builtFrom(t, "Python", "", map[string]string{
+		"main.py": "sys.path.append('site-packages')\nimport six\n", "site-packages/six.py": "import numpy\n",
+	})
+	got := libraryNote(p.Root, p.Root, filepath.Join(p.Root, "main.py"))
+	if len(got) != 1 || !strings.Contains(got[0], `"six"`) || strings.Contains(got[0], "numpy") {
+		t.Errorf("got %q, want a note on six alone", got)
+	}
+}
+
 func TestWhichLibrariesAScriptOfNodeLoads(t *testing.T) {
 	p := builtFrom(t, "JavaScript", "", map[string]string{
 		"main.js":                      "require('lodash')\nrequire('./node_modules/lodash/index.js')\n",
@@ -190,6 +215,16 @@ func TestAGoModuleAboveTheCopyAddsNoSources(t *testing.T) {
 	})
 	p.Root = filepath.Join(p.Root, "hw")
 	p.Folder = p.Root
+	if files, packages := p.goSources(); len(files) != 1 || packages != nil {
+		t.Errorf("got %q and %q", files, packages)
+	}
+}
+
+func TestAnImportOfGoCannotLeaveItsModule(t *testing.T) {
+	p := builtFrom(t, "Go", "hw/main.go", map[string]string{
+		"hw/go.mod": "module isr\n", "hw/main.go": "package main\nimport \"isr/../other\"\n", "other/a.go": "",
+	})
+	p.Folder = filepath.Join(p.Root, "hw")
 	if files, packages := p.goSources(); len(files) != 1 || packages != nil {
 		t.Errorf("got %q and %q", files, packages)
 	}

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
 	"isrgrade/runner/toolchain/internal/recipe"
 	"isrgrade/runner/toolchain/internal/workspace"
@@ -134,5 +135,66 @@ func TestAGoEntryPointIsInItsModuleOnlyIfItImportsFromIt(t *testing.T) {
 		if got := !slices.Contains(r.Language.BuildEnv, "GO111MODULE=off"); err != nil || got != want {
 			t.Errorf("%q is in a module: %t (%v)", source, got, err)
 		}
+	}
+}
+
+// The course's own solutions would give the program the right answers.
+func TestTheCoursesFoldersAreCopiedOnlyIfTheEntryPointIsInThem(t *testing.T) {
+	for entry, want := range map[string]string{"main.py": "", "solutions/isr.py": "solutions"} {
+		root := folderWith(t, entry, texts{"main.py": "a", "solutions/isr.py": "a", "tests/1.in": "a"})
+		src := t.TempDir()
+		_, _, err := Copy(workspace.Dir{Src: src, ProgramDir: src}, root)
+		for _, name := range []string{"solutions", "tests"} {
+			if isCopied := fileinfo.IsFolder(filepath.Join(src, name)); err != nil || isCopied != (name == want) {
+				t.Errorf("with %s, %s is copied: %t (%v)", entry, name, isCopied, err)
+			}
+		}
+	}
+}
+
+func TestWhereTheCourseOfAFolderIsLookedFor(t *testing.T) {
+	root := folderWith(t, "main.py", texts{"main.py": "", "try/a.py": ""})
+	w := workspace.Dir{Src: root, ProgramDir: root}
+	r := recipe.Recipe{Language: lang.Named("Python"), Sources: []string{"main.py"}}
+	if got := Examine(w, r, filepath.Join(root, "try"), true); !got.InCourse || got.entryPointRisk == "" {
+		t.Errorf("for a folder in the user's course folder, got %+v", got)
+	}
+	r.IsCourseEntryPoint = true
+	r.OriginalDir = root
+	if got := Examine(w, r, filepath.Dir(root), false); !got.InCourse || got.entryPointRisk != "" {
+		t.Errorf("for a course folder inside a submission, got %+v", got)
+	}
+}
+
+func TestAPackageOfTheEntryPointsModuleIsASecondFileAndNoLibrary(t *testing.T) {
+	root := folderWith(t, "", texts{
+		"go.mod": "module example.org/isr\n", "main.go": "package main\nimport \"example.org/isr/log\"\n",
+	})
+	var check Check
+	check.findDependencies(filepath.Join(root, "main.go"), root)
+	if len(check.libraries) > 0 || !slices.Equal(check.otherFiles, []string{"example.org/isr/log"}) {
+		t.Errorf("got the libraries %q and the files %q", check.libraries, check.otherFiles)
+	}
+}
+
+func TestWhichProgramsAreNotBuiltAloneToConfirmARisk(t *testing.T) {
+	root := folderWith(t, "", texts{"main.c": "int main(void) {}\n", "src/main.rs": "mod log;\n"})
+	inC := recipe.Recipe{Language: lang.Named("C"), Sources: []string{"main.c"}}
+	for _, test := range []struct {
+		situation string
+		check     Check
+		r         recipe.Recipe
+	}{
+		{"it is in no course", Check{otherFiles: []string{"log.c"}}, inC},
+		{"it uses no other file", Check{main: filepath.Join(root, "main.c")}, inC},
+		{
+			"Cargo chooses its sources", Check{main: filepath.Join(root, "src/main.rs"), otherFiles: []string{"log.rs"}},
+			recipe.Recipe{Language: lang.Named("Rust")},
+		},
+	} {
+		test.check.ConfirmOtherFiles(test.r, func(string) bool {
+			t.Errorf("%s: it is built alone", test.situation)
+			return false
+		})
 	}
 }

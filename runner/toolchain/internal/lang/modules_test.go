@@ -193,3 +193,36 @@ func TestAProgramOfTheCourseIsCompiledAgainOnlyIfANewerStandardMayRejectIt(t *te
 		}
 	}
 }
+
+func TestTheCoursesScriptStartsTheClassWithTheNameOfTheFile(t *testing.T) {
+	const publicStatic = 9
+	class := string(classFile(69, publicStatic, "main", "([Ljava/lang/String;)V"))
+	for name, want := range map[string]int{"Main.class": 0, "Leader.class": 1, "isr/Main.class": 1} {
+		w := workspace.Dir{Out: treeOf(t, map[string]string{name: class}, "")}
+		if got := javaCourseProblems(w, "Main.java"); len(got) != want {
+			t.Errorf("%s: got %q", name, got)
+		}
+	}
+}
+
+func TestASourceThatIsOnlyAModuleHasNoMainFunction(t *testing.T) {
+	for name, text := range map[string]string{"C": "int leo;", "Java": "class Log {}", "C#": "class Log {}"} {
+		if Named(name).HasMain(text) {
+			t.Errorf("%s: %q has one", name, text)
+		}
+	}
+}
+
+func TestOnlyAPlainStringCanNameAFile(t *testing.T) {
+	for literal, isKept := range map[string]bool{`"my log.js"`: true, `"say 'log.js'"`: false, "`a\nlog.js`": false} {
+		if got := Named("JavaScript").CodeWithStrings("f(" + literal + ")"); strings.Contains(got, "log") != isKept {
+			t.Errorf("%s: got %q", literal, got)
+		}
+	}
+}
+
+func TestNoErrorShowsThatAProgramNeedsANewerStandard(t *testing.T) {
+	if got := Named("C++").NeededVariant("main.cpp:1:1: error: a", t.TempDir()); got != "" {
+		t.Errorf("got %s", got)
+	}
+}

@@ -3,9 +3,11 @@
 package programs
 
 import (
+	"fmt"
 	"os"
 	"path"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -32,8 +34,10 @@ func folderOf(t *testing.T, words string) string {
 		"script": "#!/bin/sh\n", "unpermitted": "#!/bin/sh\n", "initials": "MZ wrote this\n",
 		"binary": string(head), "lists": "add_executable(a main.c)\n",
 		"tested": "#include <gtest/gtest.h>\n" + mainOfC, "macro": "ENTRY(main)\n", "windows": "MZ\x00", "data": "\x00",
-		"rust":  "fn main() {}\n",
-		"cmake": "project(a)\nadd_subdirectory(b)\n",
+		"rust":     "fn main() {}\n",
+		"includer": "#include \"impl.h\"\n",
+		"course":   `{"entrypoint": "main.py"}`,
+		"cmake":    "project(a)\nadd_subdirectory(b)\n",
 	}
 	all := fstest.MapFS{}
 	for word := range strings.FieldsSeq(words) {
@@ -44,6 +48,9 @@ func folderOf(t *testing.T, words string) string {
 		all[name] = &fstest.MapFile{Data: []byte(texts[kind])}
 		switch kind {
 		case "script", "binary":
+			all[name].Mode = 0o755
+		case "launcher":
+			all[name].Data = append([]byte(texts["script"]), jarWith(t, "Main-Class: Leader\r\n").Data...)
 			all[name].Mode = 0o755
 		case ".jar":
 			all[name] = jarWith(t, "Main-Class: Leader\r\n")
@@ -104,6 +111,9 @@ func TestWhichProgramsAFolderHas(t *testing.T) {
 		{"what it may have generated", "a/isr.ts a/isr.js b/c.py", "a/isr.ts b/c.py (a/isr.js)"},
 		{"an old build of a lost main file", "src/log.c=module bin/isr=binary", ""},
 		{"a folder that is named like an archive", "isr.jar/isr.py", "isr.jar/isr.py"},
+		{"an archive that begins with a script to start it", "isr.jar=launcher", "isr.jar!"},
+		{"a file that is named like a folder of libraries", "vendor=text work/a.py work/b.py", "work/a.py work/b.py"},
+		{"the main function is in an included file", "a.c=includer impl.h=main b.c", "a.c b.c"},
 		{"an archive beside a program in Rust", "isr.rs=rust lib.jar", "isr.rs"},
 	} {
 		if got := describe(Find(folderOf(t, test.files))); got != test.want {
@@ -121,6 +131,10 @@ func TestWhichProgramIsTheDefault(t *testing.T) {
 		{"modules in two folders", "isr.c log.c=module lib/mark.c=module", "isr.c"},
 		{"its backup, and a test elsewhere", "isr.c log_old.c=module tests/log.c=module", "isr.c"},
 		{"its backup, and a script elsewhere", "isr.c log_old.c=module tools/gen.py", "isr.c"},
+		{"Go takes no module from another folder", "a.go log_old.go=module lib/log.go=module", "a.go"},
+		{"a macro makes the main function", "isr.c=macro log_old.c=module lib/log.c=module", "isr.c"},
+		{"a script need not mention main", "isr.py tools/a.c", "isr.py"},
+		{"the only other program is itself a module", "log.c=module old/a.py=importer lib/isr.py", "log.c"},
 		{"the main file is named like a backup", "isr_old.c lib/log.c=module", "isr_old.c"},
 	} {
 		got := lists.Filter(Find(folderOf(t, test.files)), func(p Program) bool { return p.Default })
@@ -164,6 +178,7 @@ func TestWhatElseIsTriedIfNoProgramWorks(t *testing.T) {
 	for _, test := range []struct{ name, files, want string }{
 		{"a backup", "isr.c isr.c.bak=main log.c.bak=module old.c.bak=empty old.py.bak=empty", "(isr.c.bak)"},
 		{"an executable", "main.py run=script other.py=script", "(run)"},
+		{"an executable backup is listed once", "main.py old.py.bak=script", "(old.py.bak)"},
 		{"it is the program itself", "run=script", ""},
 		{"an old build", "isr.c build/isr=binary", ""},
 		{"a script that may use objects", "main.py log.c=module log.o", "(main.py!)"},
@@ -192,6 +207,13 @@ func TestABinaryBesideScriptsIsAProgramUnlessASourceIsPlainlyTheStudents(t *test
 		if got := describe(Find(folderOf(t, files))); got != want {
 			t.Errorf("%s: got %s, want %s", files, got, want)
 		}
+	}
+}
+
+func TestABinaryIsNotMinorBesideAScriptThatIsOnlyAModule(t *testing.T) {
+	programs := Find(folderOf(t, "a.jar old/a.py=importer lib/isr.py"))
+	if !slices.ContainsFunc(programs, func(p Program) bool { return p.Name == "a.jar" && !p.Minor }) {
+		t.Errorf("got %s", describe(programs))
 	}
 }
 
@@ -232,8 +254,8 @@ func TestWhichPathsBelongToAProgram(t *testing.T) {
 }
 
 func TestTheSourcesOfAFolderIncludeHeadersAndNoFolders(t *testing.T) {
-	folder := folderOf(t, "isr.h isr.c notes.txt old.c/notes.txt .idea/a.c")
-	if got := strings.Join(Sources(folder, "C", nil), " "); got != "isr.c isr.h" {
+	folder := folderOf(t, "isr.h gen.py isr.c notes.txt old.c/notes.txt .gitignore .idea/a.c vendor/a.c lib/log.c")
+	if got := strings.Join(Sources(folder, "C", nil), " "); got != "isr.c lib/log.c gen.py isr.h" {
 		t.Errorf("got %s", got)
 	}
 }
@@ -248,5 +270,37 @@ func TestAFileOutsideTheSubmissionIsNeverItsProgram(t *testing.T) {
 	}
 	if got, want := describe(Find(hw)), "a/isr.ts b/c.py (a/isr.js)"; got != want {
 		t.Errorf("got %s, want %s", got, want)
+	}
+}
+
+func TestACourseFolderHasOnlyItsEntryPoint(t *testing.T) {
+	folder := folderOf(t, ".shipthatcode.json=course main.py a.py run_tests=script")
+	programs := Find(folder)
+	if got := describe(slices.Concat(programs, Fallbacks(folder, programs))); got != "main.py" || !programs[0].Default {
+		t.Errorf("got %s from %+v", got, programs)
+	}
+}
+
+func TestTheSearchOfAHugeFolderIsBounded(t *testing.T) {
+	var words strings.Builder
+	for i := range maxSources + 1 {
+		fmt.Fprintf(&words, "a/%d.py ", i)
+	}
+	for i := range max(maxJars, maxBackups) + 1 {
+		fmt.Fprintf(&words, "%d.jar=text b/%[1]d.c.bak=main ", i)
+	}
+	s := searchFolder(folderOf(t, words.String()))
+	isSource := func(p Program) bool { return path.Ext(p.Name) == ".py" }
+	if len(s.sources) != maxSources || len(s.jars) != maxJars || len(s.backups) != maxBackups ||
+		slices.ContainsFunc(s.backups, isSource) {
+		t.Errorf("got %d sources, %d archives and the backups %s", len(s.sources), len(s.jars), describe(s.backups))
+	}
+}
+
+func TestSourcesAreReadOnlyUpToALimit(t *testing.T) {
+	s := searchFolder(folderOf(t, "a.c b.c"))
+	s.textLeft = 1
+	if s.addSources(); describe(s.programs) != "a.c" {
+		t.Errorf("got %s", describe(s.programs))
 	}
 }

@@ -200,3 +200,20 @@ func TestTheCopyOfAFileKeepsTheLayoutOfWhatItLoadsFromAbove(t *testing.T) {
 		t.Errorf("the program is in %q (%v), want hw", got, err)
 	}
 }
+
+func TestTheTypeScriptOfAPackageIsTheOtherVersionOnlyOfItsJavaScript(t *testing.T) {
+	w := copyOf(t, texts{"dist/isr.js": "a", "src/isr.ts": "a", "isr.py": "a", "isr": "a"})
+	source := Recipe{Language: lang.TypeScript(), Sources: []string{"src/isr.ts"}}
+	for _, test := range []struct{ language, main, want string }{
+		{"JavaScript", "dist/isr.js", "src/isr.ts"}, {"TypeScript", "src/isr.ts", ""}, {"Python", "isr.py", ""},
+	} {
+		r := recipeIn(test.language, test.main)
+		r.TypeScriptRecipe = &source
+		if got, _ := r.OtherScript(w); got != test.want {
+			t.Errorf("%s: got %q, want %q", test.main, got, test.want)
+		}
+	}
+	if got, _ := recipeIn("JavaScript", "dist/isr.js").OtherScript(w); got != "" {
+		t.Errorf("without a package, got %q", got)
+	}
+}

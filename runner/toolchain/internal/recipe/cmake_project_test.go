@@ -2,7 +2,6 @@ package recipe
 
 import (
 	"fmt"
-	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -116,10 +115,7 @@ func TestHeadersAreLookedForOnlyWhereCMakeWouldFindThem(t *testing.T) {
 		"project(a)\nenable_testing()":         0,
 	} {
 		given := copyOf(t, texts{cmakeFile: lists, "main.c": "#include \"log.h\"\n" + mainOfC, "inc/log.h": "int leo;"})
-		w := copyOf(t, nil)
-		if err := os.Mkdir(w.Src, 0o755); err != nil {
-			t.Fatal(err)
-		}
+		w := emptyCopy(t)
 		if r, _, err := CopyFolder(&w, given.Src); err != nil || len(r.IncludeFolders) != want {
 			t.Errorf("%q: got the folders %v (%v)", lists, r.IncludeFolders, err)
 		}

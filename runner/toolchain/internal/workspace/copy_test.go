@@ -7,7 +7,9 @@ import (
 	"path/filepath"
 	"slices"
 	"testing"
+	"testing/fstest"
 
+	"isrgrade/runner/internal/tempfolder"
 	"isrgrade/runner/toolchain/internal/failure"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 )
@@ -73,6 +75,44 @@ func TestTheExecutableOfIsrgradeIsInTheDigestButNotInTheCopy(t *testing.T) {
 			if copied := fileinfo.IsFile(filepath.Join(target, c.name)); copied != c.copied {
 				t.Errorf("copied: %t, want %t", copied, c.copied)
 			}
+			alone := t.TempDir()
+			if _, err := CopyFile(filepath.Join(source, c.name), alone); err != nil || fileinfo.NamesIn(alone) == nil {
+				t.Errorf("as the only file of a submission, it is not copied (%v)", err)
+			}
 		})
+	}
+}
+
+func TestWhichFoldersOfASubmissionAreLeftOutOfItsCopy(t *testing.T) {
+	source, target := t.TempDir(), t.TempDir()
+	temp, err := tempfolder.Make(source, "build")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer temp.Remove()
+	err = os.CopyFS(source, fstest.MapFS{"src/a.c": {}, "solutions/a.c": {}, ".git/HEAD": {}})
+	if err == nil {
+		_, err = CopyFolder(source, target, "solutions")
+	}
+	if got := fileinfo.NamesIn(target); err != nil || !slices.Equal(got, []string{"src/"}) {
+		t.Errorf("got %q (%v), want only src", got, err)
+	}
+}
+
+func TestTheDigestOfACommandCoversOnlyTheFilesThatItNames(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for name, isCovered := range map[string]bool{"main.py": true, "-u": false} {
+		digests := map[string]bool{}
+		for _, text := range []string{"before", "after"} {
+			err := os.WriteFile(name, []byte(text), 0o644)
+			digest, hashErr := HashCommand([]string{"python3", "-u", "main.py", "fast"})
+			if err = errors.Join(err, hashErr); err != nil {
+				t.Fatal(err)
+			}
+			digests[digest] = true
+		}
+		if (len(digests) == 2) != isCovered {
+			t.Errorf("an edit of %s changes the digest: %t", name, !isCovered)
+		}
 	}
 }

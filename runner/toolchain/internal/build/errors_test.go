@@ -1,11 +1,10 @@
-package toolchain_test
+package build
 
 import (
 	"strings"
 	"testing"
 
 	"isrgrade/runner"
-	"isrgrade/runner/toolchain"
 )
 
 // The samples are what the tools print without a network, with host names replaced.
@@ -33,7 +32,7 @@ func TestCompileErrorNotesTheMissingNetwork(t *testing.T) {
 		{"javac, an undefined name", "Leader.java:7: error: cannot find symbol\n  symbol: method resolve(int)", false},
 		{"rustc", "error[E0433]: failed to resolve: use of undeclared type `HashMap`", false},
 	} {
-		failure := toolchain.CompileError{Output: []byte(test.output)}
+		failure := CompileError{Output: []byte(test.output)}
 		if got := failure.Note() != ""; got != test.want {
 			t.Errorf("%s: has a note about the network: %v, want %v", test.tool, got, test.want)
 		}
@@ -41,16 +40,19 @@ func TestCompileErrorNotesTheMissingNetwork(t *testing.T) {
 }
 
 func TestCompileErrorAdvisesRenamingOnlyIfACapitalCIsLinkedAsC(t *testing.T) {
-	for language, want := range map[string]bool{"C": true, "C++": false} {
-		failure := toolchain.CompileError{Language: language, Command: []string{"cc", "main.C"}}
-		if got := failure.Note(); strings.Contains(got, "Rename") != want {
-			t.Errorf("%s: got the note %q", language, got)
+	for _, test := range []struct {
+		language, file string
+		want           bool
+	}{{"C", "main.C", true}, {"C++", "main.C", false}, {"C", "main.c", false}} {
+		failure := CompileError{Language: test.language, Command: []string{"cc", test.file}}
+		if got := failure.Note(); strings.Contains(got, "Rename") != test.want {
+			t.Errorf("%+v: got the note %q", test, got)
 		}
 	}
 }
 
 func TestABuildThatTakesTooLongIsNotBlamedOnAnOldVersion(t *testing.T) {
-	failure := toolchain.CompileError{Language: "Java", Version: "javac 17.0.11"}
+	failure := CompileError{Language: "Java", Version: "javac 17.0.11"}
 	failure.Outcome.Ending = runner.WallLimit
 	if got := failure.CourseNote(); got != "" {
 		t.Errorf("got the note %q", got)
@@ -66,7 +68,8 @@ func TestCompileErrorNotesANewerVersionInTheCourse(t *testing.T) {
 		{"Java", "javac 25", ""},
 		{"C", "cc (Debian 12.2.0-14) 12.2.0", ""},
 	} {
-		failure := toolchain.CompileError{Language: test.language, Version: test.version, Outcome: runner.Outcome{Ending: runner.Exited}}
+		failure := CompileError{Language: test.language, Version: test.version}
+		failure.Outcome.Ending = runner.Exited
 		if got := failure.CourseNote(); (got == "") != (test.want == "") || !strings.Contains(got, test.want) {
 			t.Errorf("%q: the note is %q, want one with %q", test.version, got, test.want)
 		}
