@@ -1,11 +1,13 @@
 package config
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
+	"testing/fstest"
 
 	"isrgrade/cases"
 	"isrgrade/grader"
@@ -205,11 +207,28 @@ func TestOnlyStudentsSeeTheOwnCasesAsThoseOfTheAssignment(t *testing.T) {
 }
 
 func TestTooFewEditedCasesMatterOnlyWithAHiddenSeed(t *testing.T) {
-	for hidden, want := range map[string]bool{"": false, ", hidden: {seed: 5, vary: true}": true} {
-		cfg := foundSettings(t, "suites: {cases: cases"+hidden+"}", "")
+	const hidden = ", hidden: {seed: 5, vary: true}"
+	for suites, want := range map[string]bool{"cases": false, "cases" + hidden: true, "many" + hidden: false} {
+		cfg := foundSettings(t, "suites: {cases: "+suites+"}", "")
+		many := fstest.MapFS{}
+		for i := range 20 {
+			commands := fmt.Sprintf("t=1 APPEND %d\nt=2 STATUS\nt=3 APPEND 1\nt=4 STATUS\n", i+1)
+			many[fmt.Sprint(i, ".trace")] = &fstest.MapFile{Data: []byte(caseOfOneStatus + commands)}
+		}
+		if err := os.CopyFS("many", many); err != nil {
+			t.Fatal(err)
+		}
 		settings, err := cfg.Settings(t.Context())
 		if err != nil || strings.Contains(strings.Join(settings.Notes, " "), "can be edited") != want {
-			t.Errorf("%q: got the notes %q (%v)", hidden, settings.Notes, err)
+			t.Errorf("%q: got the notes %q (%v)", suites, settings.Notes, err)
 		}
+	}
+}
+
+func TestAPathOutsideTheAssignmentDoesNotFollowItsMove(t *testing.T) {
+	enterAssignment(t, nil)
+	cfg := Config{Suites: Suites{Cases: Absolute("../old/outside")}}
+	if cfg.FollowMove(Absolute("../old/lab"), "."); cfg.Suites.Cases != Absolute("../old/outside") {
+		t.Errorf("got %s", cfg.Suites.Cases)
 	}
 }

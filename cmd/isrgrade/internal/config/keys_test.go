@@ -70,3 +70,13 @@ func TestDifferentKeysNamesEachSettingThatAffectsGrades(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyTheFoldersThatAreSetHaveCases(t *testing.T) {
+	var got []string
+	for key := range parsed(t, "suites: {extra: more}").CaseFolders() {
+		got = append(got, key.Name)
+	}
+	if !slices.Equal(got, []string{"suites.extra"}) {
+		t.Errorf("got %q", got)
+	}
+}

@@ -15,6 +15,7 @@ func TestWhenADefaultWeightGetsANote(t *testing.T) {
 	}{
 		{"the usual shares", "", sizes{"1-log": {100, 1}, "hidden": {50, 1}, "random": {randomWeight, 1}}, ""},
 		{"many random cases", "weights: {random: 900}", sizes{"1-log": {100, 1}, "hidden": {50, 1}, "random": {900, 1}}, ""},
+		{"slightly heavier stages", "", sizes{"1-log": {110, 1}, "hidden": {50, 1}}, ""},
 		{"one small stage", "suites: {extra: x}", small, "weights.hidden is 50, the default"},
 		{"the weight is chosen", "weights: {hidden: 50}", small, ""},
 		{"one case outweighs a stage", "weights: {own: 100}", oneOwn, "weights.own is 100, the default"},

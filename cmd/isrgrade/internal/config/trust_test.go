@@ -143,6 +143,9 @@ func TestWhichHandedInFileShowsTheStudentsAssignment(t *testing.T) {
 	if digests("strict: true") != nil || digests("track: isr\nconfine: none") != nil {
 		t.Error("a file without a track, or with a private key, counts")
 	}
+	if enterAssignment(t, map[string]string{PublicName: "track: missing"}); ReadHandedIn(".") != nil {
+		t.Error("a file with an unknown track counts")
+	}
 	got := digests("track: isr\npoints: 20\nweights: {1-log: 5}\nsuites: {cases: cases, extra: missing}")
 	for key, want := range map[string]bool{
 		"strict": true, "weights.1-log": true, "suites.cases": true,
