@@ -81,12 +81,12 @@ func RecordDecision(out string, request Request, tracks report.Tracks) ([]Effect
 				return m, err
 			}
 		}
-		u := unitOf(m, s.store)
+		u := unitOf(m, s.store, s.plan.Students.stored())
 		err = cmp.Or(s.checkAmbiguity(request, found, u), request.checkMaximum(), s.checkDeduction(request, found, u))
 		if err != nil {
 			return m, err
 		}
-		effects, m, err = s.addCommands(request, found, m)
+		effects, m, err = s.addCommands(request, found, m, u)
 		return m, err
 	})
 	if unwritten, ok := errors.AsType[*ReportsError](err); ok {
@@ -127,13 +127,16 @@ func (s *session) hasResultOf(student students.Student, program string) bool {
 // addCommands adds a record of the request to the decision log for each student in found. It returns what changed, and m with
 // a placeholder for each student who now has points but no submission. Each record includes the facts (files, score,
 // warnings) that the reports show of the student once the decision applies.
-func (s *session) addCommands(request Request, found []students.Student, m manifest.Manifest) ([]Effect, manifest.Manifest, error) {
+func (s *session) addCommands(
+	request Request, found []students.Student, m manifest.Manifest, u unit,
+) ([]Effect, manifest.Manifest, error) {
 	before := s.store.Clone()
 	preview, err := s.preview(request, found, m)
 	if err != nil {
 		return nil, m, err
 	}
 	var effects []Effect
+	sheetMaxima := otherMaxima(s.store.Sheets, s.plan.Students.stored(), m.Total)
 	for _, student := range found {
 		facts := before.CommandFacts(student.ID, preview.Shown[student.ID], request.Adjustment, request.Undo)
 		s.record(request, student, m, facts)
@@ -148,11 +151,11 @@ func (s *session) addCommands(request Request, found []students.Student, m manif
 		effect.Pending = effect.Pending && !s.hasResultOf(student, effect.Program)
 		effect.KeepsOldFiles = request.Adjustment.Reviewed && !student.IsAbsent() && s.store.Rows.HasNewer(student.ID)
 		if effect.After != nil && request.Adjustment.ChangesGrade() {
-			effect.Scaled = describeScaled(*effect.After, m.Total, s.store.Maximum())
+			effect.Scaled = describeScaled(*effect.After, m.Total, sheetMaxima)
 		}
 		lost := before.LostDeduction(student.ID, m.Total)
 		if request.Undo && !request.Adjustment.SetsScore() && lost != nil && *lost > 0 {
-			effect.LostDeduction = unitOf(m, before).argument(*lost)
+			effect.LostDeduction = u.argument(*lost)
 		}
 		effects = append(effects, effect)
 	}

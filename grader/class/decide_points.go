@@ -4,13 +4,16 @@ import (
 	"cmp"
 	"fmt"
 	"math"
+	"slices"
 	"strings"
 
 	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/folder"
 	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/class/refusal"
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 	"isrgrade/internal/textfmt"
 )
 
@@ -19,21 +22,23 @@ import (
 // A unit says how "isrgrade decide" reads a bare number in one output folder.
 type unit struct {
 	total result.Total
-	// sheetMax is the maximum of the last sheet, if that is another one and the settings state no total. Otherwise it
-	// is 0.
-	sheetMax result.Points
+	// sheetMaxima holds the result of [otherMaxima] if the settings state no total. Otherwise it is nil.
+	sheetMaxima []result.Points
 }
 
-func unitOf(m manifest.Manifest, store decision.Store) unit {
+// unitOf returns the unit of a run. The roster may be nil.
+func unitOf(m manifest.Manifest, store decision.Store, roster *folder.Roster) unit {
 	u := unit{total: m.Total}
-	if maximum := store.Maximum(); !m.StatesTotal() && maximum != m.Total.Max() {
-		u.sheetMax = maximum
+	if !m.StatesTotal() {
+		u.sheetMaxima = otherMaxima(store.Sheets, roster, m.Total)
 	}
 	return u
 }
 
 // isAmbiguous reports whether a bare number could be meant as points of the sheet.
-func (u unit) isAmbiguous(number result.Points) bool { return 0 < number && number <= u.sheetMax }
+func (u unit) isAmbiguous(number result.Points) bool {
+	return 0 < number && u.sheetMaxima != nil && number <= slices.Max(u.sheetMaxima)
+}
 
 // argument returns points of the total as "isrgrade decide" takes them.
 func (u unit) argument(number result.Points) string {
@@ -45,7 +50,7 @@ func (u unit) argument(number result.Points) string {
 
 // PointsArgument returns points of the assignment as the value of "isrgrade decide --points" or "--deduct".
 func (b Grades) PointsArgument(points result.Points) string {
-	return unitOf(b.run, b.store).argument(points)
+	return unitOf(b.run, b.store, &b.roster).argument(points)
 }
 
 // flagsOf returns the flags of "isrgrade decide" that make a decision with points or a deduction.
@@ -78,22 +83,40 @@ func (s *session) checkAmbiguity(request Request, found []students.Student, u un
 		ids = append(ids, student.ID)
 	}
 	lines := []string{"nothing is decided; say what you mean:"}
-	percentages := unit{sheetMax: math.MaxInt64}
-	for _, total := range []result.Total{result.NewTotal(u.sheetMax), u.total} {
-		flags := percentages.flagsOf(request.Adjustment.Of(total))
+	percentages := unit{sheetMaxima: []result.Points{math.MaxInt64}}
+	possible := lists.Filter(u.sheetMaxima, func(maximum result.Points) bool { return number <= maximum })
+	for _, maximum := range append(possible, u.total.Max()) {
+		flags := percentages.flagsOf(request.Adjustment.Of(result.NewTotal(maximum)))
 		if request.Undo {
 			flags = append(flags, "--undo")
 		}
 		if request.ClearNote {
 			flags = append(flags, "--note", "")
 		}
-		lines = append(lines, fmt.Sprintf("for %s of %s: %s", number, total, textfmt.Visible(s.command(flags, ids...))))
+		command := textfmt.Visible(s.command(flags, ids...))
+		lines = append(lines, fmt.Sprintf("for %s: %s", describeShare(number, maximum), command))
 	}
-	file := cmp.Or(textfmt.Visible(s.previous.Config.Path), "grading.yaml, which isrgrade init writes")
+	var maxima []string
+	for _, maximum := range u.sheetMaxima {
+		maxima = append(maxima, maximum.String())
+	}
+	sheetMax := strings.Join(maxima, " or ")
+	file := textfmt.Visible(s.previous.Relocate(s.previous.Config.Path, s.plan.Out))
+	file = cmp.Or(file, "grading.yaml, which isrgrade init writes")
 	const advice = "to use the sheet's points everywhere, set points: %s in %s, and run batch again"
-	lines = append(lines, fmt.Sprintf(advice, u.sheetMax, file))
-	what := fmt.Sprintf("the results are of %s points, and the sheet is of %s", u.total, u.sheetMax)
+	lines = append(lines, fmt.Sprintf(advice, sheetMax, file))
+	what := fmt.Sprintf("the results are of %s points, and the sheet is of %s", u.total, sheetMax)
 	return &refusal.Error{What: what, Want: strings.Join(lines, "\n  ")}
+}
+
+// describeShare says what a sheet gets for a number of its points that is given as a percentage. Scores of 100 have two
+// decimals, so not every number of a larger maximum can be reached.
+func describeShare(number, maximum result.Points) string {
+	reached := result.NewTotal(maximum).Of(result.Scale(number, maximum, result.Hundred))
+	if reached == number {
+		return fmt.Sprintf("%s of %s", number, maximum)
+	}
+	return fmt.Sprintf("%s of %s, the nearest to %s", reached, maximum, number)
 }
 
 // checkMaximum refuses points above the total, which are probably a typing error.
@@ -113,11 +136,11 @@ func (r Request) checkMaximum() error {
 	return requestError(advice, problem, wanted.Points, wanted.OutOf)
 }
 
-// describeScaled converts a score to a sheet's maximum, as in "8 of 10 in the sheet". It returns "" if that maximum is
-// unknown or is the total.
-func describeScaled(score result.Points, total result.Total, sheetMax result.Points) string {
-	if sheetMax == 0 || sheetMax == total.Max() {
+// describeScaled converts a score to a sheet's maximum, as in "8 of 10 in the sheet". It takes the result of
+// [otherMaxima], and returns "" unless that is a single maximum.
+func describeScaled(score result.Points, total result.Total, maxima []result.Points) string {
+	if len(maxima) != 1 {
 		return ""
 	}
-	return fmt.Sprintf("%s of %s in the sheet", result.Scale(score, total.Max(), sheetMax), sheetMax)
+	return fmt.Sprintf("%s of %s in the sheet", result.Scale(score, total.Max(), maxima[0]), maxima[0])
 }

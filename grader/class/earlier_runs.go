@@ -68,7 +68,7 @@ func (s *session) warnOfLostProgram(submission Submission, r *assessment.Assessm
 			return err
 		}
 		if earlier.Result.Score > 0 && at.Key.Content != s.journal.ByID[submission.ID].Key.Content {
-			u := unitOf(manifest.Manifest{Total: s.plan.Total}, s.store)
+			u := unitOf(manifest.Manifest{Total: s.plan.Total}, s.store, s.plan.Students.stored())
 			doubt := lostProgramDoubt(earlier.Result.Score, u)
 			if key := lostProgramDoubt(earlier.Result.Score, unit{}).Text; key != doubt.Text {
 				doubt.Key = key

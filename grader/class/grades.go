@@ -32,9 +32,10 @@ type Grades struct {
 	Gone    []students.Person
 	Notices attention.Notices
 
-	out   string // the output folder; "" if the results file was copied elsewhere
-	run   manifest.Manifest
-	store decision.Store
+	out    string // the output folder; "" if the results file was copied elsewhere
+	run    manifest.Manifest
+	store  decision.Store
+	roster folder.Roster // the stored copy
 
 	// [Grades.FindUnseen] sets these: the work that the last run did not see, and who has typed text by now.
 	unseen   []decision.Work
@@ -143,6 +144,7 @@ func ReadGrades(path string) (Grades, error) {
 	book.run.Config.Path = run.Relocate(run.Config.Path, book.out)
 	book.OtherCases = pages.LastRecord(out).Summary.OtherCases
 	book.store = state.Store
+	book.roster, _ = out.Roster() // It is for batch to report a damaged copy.
 	book.Notices = attention.IndexOf(run, book.store, nil).Notices
 	book.Notices.Decisions = run.Decisions(book.store)
 	return book, stateErr

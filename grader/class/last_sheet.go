@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 
 	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/folder"
 	"isrgrade/grader/class/gradebook"
 	"isrgrade/grader/result"
 	"isrgrade/internal/inputfile"
@@ -34,9 +35,33 @@ func lastSheets(out string, last decision.LastSheets) (paths []string) {
 	if paths != nil {
 		return paths
 	}
-	roster := Recall(out).roster
-	if sheet, err := gradebook.Read(roster.File, roster.Content); err == nil && sheet.IsDownload() {
+	if roster := Recall(out).roster; readDownload(roster.File, roster.Content) != nil {
 		return []string{shortPath(roster.File)}
+	}
+	return nil
+}
+
+// readDownload returns a platform's sheet, or nil if the content is anything else.
+func readDownload(file string, content []byte) *gradebook.Sheet {
+	if sheet, err := gradebook.Read(file, content); err == nil && sheet.IsDownload() {
+		return sheet
+	}
+	return nil
+}
+
+// otherMaxima is [gradebook.Sheet.OtherMaxima] for the last sheet. Until a sheet has shown its maximum, that is the
+// roster, which may be nil.
+func otherMaxima(sheets decision.Sheets, roster *folder.Roster, total result.Total) []result.Points {
+	switch maximum := sheets.Maximum(); {
+	case maximum == total.Max():
+		return nil
+	case maximum > 0:
+		return []result.Points{maximum}
+	case roster == nil:
+		return nil
+	}
+	if sheet := readDownload(roster.File, roster.Content); sheet != nil {
+		return sheet.OtherMaxima(sheets.Last.SheetFlags, total.Max())
 	}
 	return nil
 }
@@ -95,8 +120,8 @@ func PlanFill(out, file string, total result.Points) (next NextFill) {
 		next.IsKnown = state.Store.Last.Column != ""
 		return next
 	}
-	sheet, err := gradebook.Read(file, content)
-	if err != nil || !sheet.IsDownload() {
+	sheet := readDownload(file, content)
+	if sheet == nil {
 		return NextFill{}
 	}
 	next.IsKnown = true
