@@ -1,6 +1,7 @@
 package class
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -72,9 +73,15 @@ func (r *Roster) Join(submissions []Submission) *students.RosterGaps {
 }
 
 // JoinRoster is like [Roster.Join], and adds a note on which columns were read if the roster lacks names or ids. It
-// returns a *RosterError if the roster has no column of ids.
+// returns a *RosterError if the roster has no column of ids, or is new and has no header row.
 func (m *Memory) JoinRoster(r *Roster, submissions []Submission) (*students.RosterGaps, error) {
 	gaps := r.Join(submissions)
+	if err := r.list.CheckHeader(toStored(submissions)); err != nil {
+		if !bytes.Equal(r.source.Content, m.roster.Content) {
+			return gaps, err
+		}
+		m.note("%v; then give it with --roster", err) // An earlier run has accepted it.
+	}
 	note, err := r.list.CheckColumns(len(submissions), gaps)
 	if note != "" {
 		m.note("%s", note)

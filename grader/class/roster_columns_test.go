@@ -63,6 +63,22 @@ func TestTheColumnsOfARosterAreFoundAndNamed(t *testing.T) {
 	}
 }
 
+func TestAStoredRosterOpensWithoutAHeaderRow(t *testing.T) {
+	roster, err := parseRoster("class.csv", []byte("40017\n40018\n40019\n"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	submissions := fromStored([]students.Student{{ID: "40018", Program: "40018.c"}})
+	if _, err := new(Memory).JoinRoster(roster, submissions); err == nil {
+		t.Error("the roster is accepted as a new one")
+	}
+	memory := &Memory{roster: *roster.source}
+	_, err = memory.JoinRoster(roster, submissions)
+	if notes := strings.Join(memory.Notes, "\n"); err != nil || !strings.Contains(notes, "no header row") {
+		t.Errorf("got the error %v and the notes %q; want only a note on the header", err, notes)
+	}
+}
+
 func TestAnUnmatchedFileNamesItsLikelyAuthor(t *testing.T) {
 	const roster = "id,username,name\n1,ab12,Ada Abbot\n2,ac34,Ada Cole\n3,ee56,Eve Example\n"
 	for file, want := range map[string]string{

@@ -222,6 +222,9 @@ func (s *Sheet) process(results []assessment.Assessment, options Options, verifi
 	if s.list.IsMoodleGradebook() { // it states no maximum
 		return Filling{}, s.needWorksheet()
 	}
+	if problem := s.list.CheckHeader(allAuthors(results, options.Ungraded)); problem != nil {
+		return Filling{}, &Error{s.file, problem.Line, problem.What, problem.Remedy}
+	}
 	s, name, err := s.withColumnFor(cmp.Or(options.Column, s.rememberedColumn(options.Last)), verifies)
 	if err != nil {
 		return Filling{}, err

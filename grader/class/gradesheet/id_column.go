@@ -48,9 +48,6 @@ func fromUnknownHeadings(rows []table.Row) (*List, *Problem) {
 	if len(candidates) == 0 {
 		return nil, nil
 	}
-	if l.beginsWithStudent(candidates[0]) {
-		return nil, l.LacksHeader()
-	}
 	return l.withIDColumn(candidates[0])
 }
 

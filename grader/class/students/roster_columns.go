@@ -2,24 +2,24 @@ package students
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"isrgrade/internal/textfmt"
 )
+
+// CheckHeader returns a *RosterError if the roster's first row is evidently a student's, and otherwise nil.
+func (r *Roster) CheckHeader(submissions []Student) error {
+	if problem := r.list.CheckHeader(rosterQueries(submissions)); problem != nil {
+		return &RosterError{r.file, problem.Line, problem.What, problem.Remedy}
+	}
+	return nil
+}
 
 // CheckColumns returns a note on which columns were read, if the roster lacks names or ids, and otherwise "". It takes
 // the number of submissions, and what [Roster.Join] has returned for them. It returns a *RosterError if nothing shows
 // that any column has ids, neither its heading nor its values.
 func (r *Roster) CheckColumns(submissions int, gaps *RosterGaps) (string, error) {
 	h := r.list.Headings()
-	isInHeader := func(p Person) bool {
-		return slices.ContainsFunc(h.IDs, func(heading string) bool { return strings.EqualFold(heading, p.ID) })
-	}
-	if h.FoundByValues == len(h.IDs) && slices.ContainsFunc(gaps.Unknown, isInHeader) {
-		problem := r.list.LacksHeader()
-		return "", &RosterError{r.file, problem.Line, problem.What, problem.Remedy}
-	}
 	if h.FoundByValues == len(h.IDs) && len(gaps.Unknown) == submissions {
 		what := fmt.Sprintf("no column of %q has the ids of the submissions", r.list.Header.Texts())
 		return "", &RosterError{r.file, r.list.Header.Line, what, "add a column with the heading id"}
