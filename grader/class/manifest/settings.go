@@ -18,6 +18,8 @@ type Stated struct {
 	LastValues map[string]string
 	Named      []string   // the settings, or groups of settings, that a flag or the configuration file sets explicitly
 	File       ConfigFile // the last configuration file that was given
+	// Moved lists the settings whose path has only followed a move or a copy of the assignment's folder.
+	Moved []string
 	// KeepsLastRun is set if the run applies its flags to the settings of the last one, whose Named then still hold.
 	KeepsLastRun bool
 	// OtherEdition is the text of a warning that File has another edition than the output folder, or "".
@@ -59,7 +61,7 @@ func DroppedSettings(last Manifest, stated Stated) map[string]string {
 		stated.LastValues = last.Values
 	}
 	for path, value := range stated.LastValues {
-		if stated.Values[path] != value {
+		if stated.Values[path] != value && !slices.Contains(stated.Moved, path) {
 			dropped[path] = value
 		}
 	}

@@ -156,7 +156,7 @@ func feedbackPlatform(ctx *cli.Context, memory *class.Memory, found class.Listin
 // statedSettings returns the settings of this run and of the last one, and the keys that this run sets explicitly, with a
 // flag or in its settings file. Package class compares them, to warn of settings that this run has dropped by accident.
 func statedSettings(ctx *cli.Context, cfg config.Config, memory *class.Memory) (manifest.Stated, error) {
-	stated := manifest.Stated{Named: cfg.Explicit(), File: config.Recheck(memory.ConfigFile())}
+	stated := manifest.Stated{Named: cfg.Explicit(), File: setup.LastFile(memory)}
 	stated.KeepsLastRun = cfg.KeepsLastRun()
 	if file := cfg.AsWritten(); file != nil {
 		stated.File = file.File()
@@ -175,6 +175,7 @@ func statedSettings(ctx *cli.Context, cfg config.Config, memory *class.Memory) (
 	if last, err := setup.LastConfig(ctx.String("output"), memory); err == nil {
 		// The error is ignored: without the last run's values, no setting is reported as dropped.
 		stated.LastValues, _ = last.Values()
+		stated.Moved = setup.MovedKeys(ctx.String("output"), memory, last, cfg)
 	}
 	var err error
 	stated.Values, err = cfg.Values()

@@ -62,13 +62,10 @@ func readLastRun(out string, memory *class.Memory, in config.Inputs) (config.Las
 	}
 	// Drop the paths that do not exist here: another machine may have graded a shard and stored them.
 	settings.AllowRead = lists.Filter(settings.AllowRead, osfile.Exists)
+	settings = followAssignment(out, memory, settings)
 	last.Settings = &settings
-	read := config.Recheck(memory.ConfigFile())
-	if in.File != nil && in.File.IsFound() && in.File.File().Digest == read.Digest {
-		last.HasReadFile = read.IsGone || IsFileOf(memory, in.File)
-	}
-	if read.IsGone && (last.HasReadFile || osfile.Within(osfile.RealPath(out), osfile.RealPath("."))) {
-		settings.FollowMove(filepath.Dir(read.Path), ".")
+	if read := LastFile(memory); in.File != nil && in.File.IsFound() && in.File.File().Digest == read.Digest {
+		last.HasReadFile = read.IsGone || osfile.SameFile(read.Path, in.File.File().Path)
 	}
 	in.Last = last
 	_, statErr := os.Stat(settings.DialectFile())

@@ -1,7 +1,6 @@
 package setup
 
 import (
-	"path/filepath"
 	"slices"
 
 	"isrgrade/cmd/isrgrade/internal/config"
@@ -9,7 +8,6 @@ import (
 	"isrgrade/grader/class"
 	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/manifest"
-	"isrgrade/internal/osfile"
 	"isrgrade/internal/textfmt"
 )
 
@@ -58,27 +56,19 @@ type edits struct {
 
 func findEdits(out string) (edits, error) {
 	memory := class.Recall(out)
-	last, err := LastConfig(out, memory)
+	stored, err := LastConfig(out, memory)
 	if err != nil { // The first releases stored no settings.
 		return edits{isOld: true}, nil
 	}
-	stored, read := last, memory.ConfigFile()
-	// A copy of the assignment's folder is judged by its own files.
-	read.Path = memory.Relocate(read.Path)
-	last.Relocate(memory.Relocate)
-	flags, read := LastFlags(memory), config.Recheck(read)
-	near := FileNear(filepath.Join(out, ".."), ".")
-	// The folder of an older release does not know where it was, so its file is sought by name after a move.
-	if moved := filepath.Join(out, "..", filepath.Base(read.Path)); read.IsGone && osfile.IsFile(moved) {
-		near = moved
-	}
+	last := followAssignment(out, memory, stored)
+	flags, read := LastFlags(memory), LastFile(memory)
+	near := likelyFile(out, read)
 	// An older release may not have stored which file it read, and took other files for cases.
 	isOld := flags == nil
 	hasDefaults := read.Path == "" && !slices.ContainsFunc(config.Keys(), func(key config.Key) bool {
 		return key.Has(config.AffectsGrades) && slices.Contains(flags, key.Flag)
 	})
 	if !isOld && (hasDefaults || read.IsGone) && near != "" && !slices.Contains(flags, "config") {
-		last.FollowMove(filepath.Dir(read.Path), filepath.Dir(near))
 		read = config.Recheck(manifest.ConfigFile{Path: near, Digest: read.Digest})
 	}
 	last.Overrides = memory.Overrides()
