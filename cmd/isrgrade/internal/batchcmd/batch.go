@@ -51,12 +51,6 @@ func New(c *console.Console) *cli.Command {
 }
 
 func run(c *console.Console, ctx *cli.Context) error {
-	if !ctx.Bool("print-config") {
-		if err := class.UndoMistakenRun(ctx.String("output")); err != nil {
-			return exit.ClassError(err)
-		}
-	}
-	defer setup.WatchConversion(c, ctx.String("output"))()
 	memory := class.Recall(ctx.String("output")) // what the last run stored in the output folder
 	if err := memory.CheckRelease(); err != nil {
 		return usage.Wrap(err)

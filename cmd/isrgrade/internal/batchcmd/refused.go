@@ -8,6 +8,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/display"
+	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
@@ -15,7 +16,11 @@ import (
 
 // runOrRemember grades the class. If the command is refused, the output folder remembers the work that it was given.
 func runOrRemember(c *console.Console, ctx *cli.Context) error {
-	refusal := run(c, ctx)
+	refusal := undoMistakenRun(ctx)
+	defer setup.WatchConversion(c, ctx.String("output"))() // Remembering a refusal converts the folder too.
+	if refusal == nil {
+		refusal = run(c, ctx)
+	}
 	if !errors.As(refusal, new(usage.Error)) || ctx.Bool("print-config") {
 		return refusal
 	}
@@ -35,4 +40,11 @@ func runOrRemember(c *console.Console, ctx *cli.Context) error {
 	}
 	display.EditedCSV(c.Stderr, done.EditedCSV)
 	return refusal
+}
+
+func undoMistakenRun(ctx *cli.Context) error {
+	if ctx.Bool("print-config") {
+		return nil
+	}
+	return exit.ClassError(class.UndoMistakenRun(ctx.String("output")))
 }
