@@ -18,6 +18,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/result"
 	"isrgrade/internal/suggest"
 )
@@ -107,7 +108,7 @@ func gradeOnPlatform(
 	}
 	job := autograde.Job{
 		Grader: grader, Level: settings.Confine, Folder: ctx.Args().First(), Results: results,
-		SeedInArguments: cfg.Origin("suites.hidden.seed") == config.FromFlag,
+		SeedInArguments: cfg.Origin(manifest.HiddenSeed) == config.FromFlag,
 	}
 	if cfg.HasHidden() {
 		secrets := []string{cfg.SettingsFile(), cfg.Suites.Hidden.Dir}

@@ -12,6 +12,9 @@ import (
 	"isrgrade/internal/textfmt"
 )
 
+// NewDownload is the placeholder for a sheet that the user has yet to download.
+const NewDownload = "NEW_DOWNLOAD"
+
 // NextStep suggests the "grades fill" command that puts the results into the platform's grade sheet. It writes nothing
 // if only a part of the class was graded, or if the layout of the download is neither that of Canvas nor that of
 // Moodle. The argument roster names the worksheet to fill in, or is "" if a new download is needed.
@@ -27,7 +30,7 @@ func NextStep(w io.Writer, plan class.Plan, layout, roster string, summary pages
 	if layout == "Moodle" && !plan.Students.IsWorksheet() {
 		fmt.Fprintln(w, "Only Moodle's grading worksheet shows who is late; batch reads it if you give it as --roster.")
 	}
-	sheet := cmp.Or(roster, next.Sheet, "NEW_DOWNLOAD")
+	sheet := cmp.Or(roster, next.Sheet, NewDownload)
 	step := "fill in the grading worksheet"
 	if layout == "Canvas" {
 		step = "export the gradebook as " + sheet + ", and fill it in"

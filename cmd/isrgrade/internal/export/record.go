@@ -37,7 +37,8 @@ func (k Kind) sharesFolder() bool { return k == "student" || k == "github" }
 // signature returns a file that every export of this kind has, even one of a release that wrote no record.
 func (k Kind) signature() string {
 	return map[Kind]string{
-		"student": config.PublicName, "github": ".github/workflows/isrgrade.yml", "gradescope": "run_autograder", "classroom50": "autograder/autograder.py",
+		"student": config.PublicName, "github": ".github/workflows/isrgrade.yml",
+		GradescopeKind: "run_autograder", "classroom50": "autograder/autograder.py",
 	}[k]
 }
 

@@ -79,7 +79,7 @@ func (d Destination) NamedStarter() string {
 
 // SettingsName returns the path of the settings file inside the export.
 func (d Destination) SettingsName() string {
-	name := map[Kind]string{"gradescope": exportedConfig, "classroom50": "autograder/" + exportedConfig}[d.Kind]
+	name := map[Kind]string{GradescopeKind: exportedConfig, "classroom50": "autograder/" + exportedConfig}[d.Kind]
 	return cmp.Or(name, config.PublicName)
 }
 
@@ -140,7 +140,7 @@ func (d Destination) mentionsHiddenCases() bool {
 // update with cfg would change.
 func (d Destination) ChangesBy(cfg, exported config.Config) []config.Key {
 	trait := config.Public
-	if d.Kind == "gradescope" {
+	if d.Kind == GradescopeKind {
 		trait = config.Exported
 	}
 	keys := cfg.DifferentFromExport(exported, trait)

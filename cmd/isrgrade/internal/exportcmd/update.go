@@ -17,6 +17,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/export"
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/grader/class/manifest"
 	"isrgrade/internal/suggest"
 	"isrgrade/internal/textfmt"
 )
@@ -80,7 +81,7 @@ func checkNothingForgotten(ctx *cli.Context, d export.Destination) error {
 	settings, _ := d.LastSettings()
 	keepsSeed := d.DefaultSeed() != nil && in.File == nil
 	for _, key := range settings {
-		isKept := keepsSeed && (key.Name == "suites.hidden.seed" || key.Name == "suites.hidden.vary")
+		isKept := keepsSeed && (key.Name == manifest.HiddenSeed || key.Name == "suites.hidden.vary")
 		if !isKept && (key.Flag == "" || !ctx.IsSet(key.Flag)) {
 			lost = append(lost, key.Name)
 		}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/grader/class/gradebook"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/suggest"
@@ -12,9 +13,6 @@ import (
 )
 
 // This file builds the commands that fill and verify suggest.
-
-// newDownload is the placeholder for a sheet that the user has yet to download.
-const newDownload = "NEW_DOWNLOAD"
 
 // sameSheet is the [display.SheetCommand] of the job.
 func (j *job) sameSheet(name string, flags ...string) string {
@@ -32,7 +30,8 @@ func (j *job) sameSheet(name string, flags ...string) string {
 func (j *job) command(name string, needsDownload bool, flags []string) string {
 	results := j.ctx.String("results")
 	if needsDownload {
-		return suggest.Example("grades %s --results %s %s", name, results, append(j.sheetArgs(newDownload), flags...))
+		flags = append(j.sheetArgs(display.NewDownload), flags...)
+		return suggest.Example("grades %s --results %s %s", name, results, flags)
 	}
 	flags = append(j.sheetArgs(j.sheet), flags...)
 	if j.book.Folder() == "" && slices.Contains(flags, "--accept") { // only an output folder can store that
