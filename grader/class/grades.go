@@ -145,7 +145,7 @@ func ReadGrades(path string) (Grades, error) {
 	book.OtherCases = pages.LastRecord(out).Summary.OtherCases
 	book.store = state.Store
 	book.roster, _ = out.Roster() // It is for batch to report a damaged copy.
-	book.Notices = attention.IndexOf(run, book.store, nil).Notices
+	book.Notices = attention.IndexOf(book.run, book.store, nil).Notices
 	book.Notices.Decisions = run.Decisions(book.store)
 	return book, stateErr
 }

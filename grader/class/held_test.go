@@ -2,6 +2,7 @@ package class
 
 import (
 	"errors"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -167,7 +168,9 @@ func heldStories() map[string][]heldStep {
 
 func TestAHoldLastsUntilItIsAnswered(t *testing.T) {
 	t.Parallel()
-	for name, steps := range heldStories() {
+	stories := heldStories()
+	maps.Copy(stories, storiesOfRemarks())
+	for name, steps := range stories {
 		for suffix, hasRoster := range map[string]bool{"": false, ", with a roster": true} {
 			t.Run(name+suffix, func(t *testing.T) {
 				t.Parallel()

@@ -279,7 +279,10 @@ func (m *historyModel) decide(r *rapid.T, id string, request Request) {
 			parts.Points, parts.Deduct, m.ownScore[id] = wanted.Points, wanted.Deduct, true
 		}
 		parts.Program = cmp.Or(wanted.Program, parts.Program)
-		m.commands[id] = m.newDecision(id, parts)
+		next := m.newDecision(id, parts)
+		// "A deduction ends no hold", such as that of a program that was chosen for other files.
+		next.quiet = old.quiet || wanted.Deduct == nil || wanted.Program != "" || parts.Program == ""
+		m.commands[id] = next
 	}
 	m.removed[id] = m.removed[id] && wanted == decision.Adjustment{}
 	book, err := ReadGrades(out)

@@ -34,8 +34,9 @@ func (m *platformModel) followAdvice(r *rapid.T) {
 func (m *platformModel) follow(r *rapid.T, section int, differences []gradebook.Difference, replace bool) {
 	for _, d := range differences {
 		_, isWaiting := m.waiting[d.ID]
+		stays := slices.ContainsFunc(d.Hold, func(e attention.AttentionEntry) bool { return e.Stays })
 		switch {
-		case d.Hold != nil && d.Hold.CanAccept() && !isWaiting: // the new download had no new files
+		case d.Hold != nil && !stays && !isWaiting: // the new download had no new files
 			m.class.decide(Request{IDs: []string{d.ID}, Adjustment: decision.Adjustment{Reviewed: true}})
 		case strings.Contains(d.Why, "download the submissions again"), strings.Contains(d.Why, "run batch"):
 			m.batch(r)

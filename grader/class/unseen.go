@@ -11,6 +11,7 @@ import (
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/journal"
 	"isrgrade/grader/class/students"
+	"isrgrade/internal/osfile"
 )
 
 // A batch that is never started leaves no trace in the output folder. Before a sheet is filled or verified, the folder
@@ -77,7 +78,7 @@ func (b Grades) unseenAmong(submissions []Submission, folder string) (unseen []d
 		if digest, isUnseen := b.digestIfUnseen(submission, last); isUnseen {
 			author := toStored([]Submission{submission})[0]
 			unseen = append(unseen, decision.Work{
-				Author: author, Digest: digest, Folder: folder, IsWithClass: isWithClass,
+				Author: author, Digest: digest, Folder: folder, Out: osfile.RealPath(b.out), IsWithClass: isWithClass,
 				IDs: roster.listed().AuthorIDs(author, present),
 			})
 		}

@@ -3,10 +3,12 @@ package report_test
 import (
 	"encoding/csv"
 	"io"
+	"iter"
 	"slices"
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/pages"
 	"isrgrade/grader/result"
@@ -14,8 +16,17 @@ import (
 
 var stageIDs = []string{"1-log", "3-shrink", "6-high-watermark"}
 
+// writeCSV writes the results.csv of a class in which nobody is held.
+func writeCSV(w io.Writer, stages []string, results iter.Seq2[assessment.Assessment, error]) error {
+	table, err := pages.NewCSVTable(stages, results)
+	if err != nil {
+		return err
+	}
+	return table.Write(w, nil)
+}
+
 func csvOf(t *testing.T, results ...result.Result) string {
-	return render(t, func(w *strings.Builder) error { return pages.WriteCSV(w, stageIDs, sequence(results...)) })
+	return render(t, func(w *strings.Builder) error { return writeCSV(w, stageIDs, sequence(results...)) })
 }
 
 func csvRows(t *testing.T, text string) [][]string {
@@ -63,6 +74,25 @@ func TestCSVNeutralisesFormulas(t *testing.T) {
 	}
 }
 
+func TestCSVEndsWithTheReasonOfAHold(t *testing.T) {
+	ada, ben := assessed(accepted()), assessed(accepted())
+	ada.ID, ben.ID = "ada", "ben"
+	table, err := pages.NewCSVTable(stageIDs, func(yield func(assessment.Assessment, error) bool) {
+		_ = yield(ada, nil) && yield(ben, nil)
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	holds := map[string]attention.Hold{"ada": {{WhyHeld: "=1+1 is not graded yet"}}}
+	var got []string
+	for _, row := range csvRows(t, render(t, func(w *strings.Builder) error { return table.Write(w, holds) })) {
+		got = append(got, row[len(row)-1])
+	}
+	if want := []string{"held", "'=1+1 is not graded yet", ""}; !slices.Equal(got, want) {
+		t.Errorf("the last column is %q; want %q", got, want)
+	}
+}
+
 func TestCSVMarksLikelyMistakes(t *testing.T) {
 	r := wrongAnswer()
 	r.Mistakes = append(r.Mistakes, result.Claim{ID: "hw-decreases"})
@@ -73,7 +103,7 @@ func TestCSVMarksLikelyMistakes(t *testing.T) {
 }
 
 func TestCSVRefusesAStageWithoutAColumn(t *testing.T) {
-	err := pages.WriteCSV(io.Discard, stageIDs[:2], sequence(accepted()))
+	err := writeCSV(io.Discard, stageIDs[:2], sequence(accepted()))
 	if err == nil || !strings.Contains(err.Error(), "6-high-watermark") {
 		t.Errorf("the error is %v", err)
 	}

@@ -125,7 +125,7 @@ func writeHostileCSV(w io.Writer, r result.Result) error {
 	for _, stage := range r.Stages {
 		stages = append(stages, stage.ID)
 	}
-	return pages.WriteCSV(w, stages, sequence(r))
+	return writeCSV(w, stages, sequence(r))
 }
 
 func writeHostileIndex(w io.Writer, r result.Result) error {

@@ -68,7 +68,7 @@ func exports() map[string]func(io.Writer, result.Result) error {
 			for _, stage := range r.Stages {
 				stages = append(stages, stage.ID)
 			}
-			return pages.WriteCSV(w, stages, sequence(r))
+			return writeCSV(w, stages, sequence(r))
 		},
 		"gradescope": func(w io.Writer, r result.Result) error {
 			return report.WriteGradescope(w, r, report.GradescopeOptions{Show: result.ShowHint, Hidden: "hidden"})

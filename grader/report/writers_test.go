@@ -18,7 +18,7 @@ var classWriters = map[string]func(io.Writer, iter.Seq2[assessment.Assessment, e
 	},
 	"junit": pages.WriteJUnit,
 	"csv": func(w io.Writer, results iter.Seq2[assessment.Assessment, error]) error {
-		return pages.WriteCSV(w, stageIDs, results)
+		return writeCSV(w, stageIDs, results)
 	},
 }
 

@@ -41,17 +41,16 @@ func Conclude(r StudentRecord) Conclusion {
 	if r.displacedBy != "" {
 		return c
 	}
-	// Which of several submissions counts depends on the decisions about all of them, so [Records] has settled that.
-	closed := slices.DeleteFunc(r.outcome().Settled, func(key string) bool {
-		return decision.KindOf(key) == decision.KindSeveral
-	})
+	outcome := r.outcome()
+	var asked []string
 	for _, q := range ask(r, allTopics()) {
-		if q.key != "" && slices.Contains(closed, q.key) {
+		holds := q.topic.holds != nil && q.topic.holds(r)
+		if q.key != "" && (slices.Contains(asked, q.key) || isClosed(q.key, holds, outcome)) {
 			continue
 		}
-		closed = append(closed, q.key) // the members of a group, or a roster and a sheet, may raise the same question
+		asked = append(asked, q.key) // the members of a group, or a roster and a sheet, may raise the same question
 		q = r.withChoices(q)
-		if q.topic.holds != nil && q.topic.holds(r) {
+		if holds {
 			q.WhyHeld = cmp.Or(q.topic.lead+q.Reason, q.topic.title)
 			q.NeedsDownload = q.topic.needsDownload && c.Score != nil && !r.Result.PointsSet
 			c.Hold = append(c.Hold, q.AttentionEntry)
@@ -63,6 +62,17 @@ func Conclude(r StudentRecord) Conclusion {
 		}
 	}
 	return c
+}
+
+// isClosed reports whether a decision with the given outcome ends a question. One that holds needs an answer.
+func isClosed(key string, holds bool, outcome decision.Outcome) bool {
+	switch {
+	case decision.KindOf(key) == decision.KindSeveral:
+		return false // it depends on the decisions about all of the submissions, so [Records] has settled that
+	case holds:
+		return slices.Contains(outcome.Answered, key)
+	}
+	return slices.Contains(outcome.Settled, key)
 }
 
 // ConcludeWith returns the conclusion about each student, by id, once a new sheet is read. The entries are all that the

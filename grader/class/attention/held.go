@@ -39,9 +39,10 @@ func (h Hold) AwaitsDownload() bool {
 // Choices returns the decisions that end the hold, in the output folder out.
 func (h Hold) Choices(out string) []Choice { return Concern{Entries: h}.Choices(out) }
 
-// CanAccept reports whether "decide --accept" ends the hold.
-func (h Hold) CanAccept() bool {
-	return !slices.ContainsFunc(h, func(e AttentionEntry) bool { return e.Stays })
+// HasNothingToAccept reports whether the platform shows a submission of a student who has no score. No decision ends
+// that hold, but accepting the student's row in the sheet does.
+func (h Hold) HasNothingToAccept() bool {
+	return slices.ContainsFunc(h, func(e AttentionEntry) bool { return e.Kind == notDownloaded && e.Stays })
 }
 
 // Holds returns the hold of each student who has one, by id.
@@ -68,7 +69,8 @@ func unlessDecided(r StudentRecord) bool { return r.Decision != nil || !r.progra
 func isForOtherFiles(r StudentRecord) bool {
 	d := r.Decision
 	hasOtherFiles := d.Now.Files != "" && d.Now.Files != d.Seen.Files
-	return hasOtherFiles && (r.Result != nil && r.Result.PointsSet || d.ChoosesProgram)
+	hasOtherChoice := d.Now.Files != "" && !d.IsAboutPresentFiles()
+	return hasOtherFiles && r.Result != nil && r.Result.PointsSet || hasOtherChoice && d.ChoosesProgram
 }
 
 // isRolledBack reports whether the graded files are older than those of an earlier run, and no merge has undone that.

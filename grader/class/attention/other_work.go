@@ -3,6 +3,7 @@ package attention
 import (
 	"slices"
 	"strings"
+	"time"
 
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/manifest"
@@ -86,9 +87,9 @@ func (r *StudentRecord) isSomebodyElses() bool {
 		return false
 	}
 	isUnmatched := func(key string) bool {
-		return key == keyNotInRoster || decision.KindOf(key) == decision.KindNotInSheet
+		return key == decision.KeyNotInRoster || decision.KindOf(key) == decision.KindNotInSheet
 	}
-	isLeft := r.decision().Reviewed && slices.ContainsFunc(r.outcome().Settled, isUnmatched)
+	isLeft := r.decision().Reviewed && slices.ContainsFunc(r.outcome().Answered, isUnmatched)
 	return len(r.Rows) > 0 || isLeft || !unlessDecided(*r)
 }
 
@@ -101,8 +102,9 @@ func (s *recordSet) choose(r *StudentRecord, several decision.Entry) bool {
 		}
 	}
 	// The instructor can change the choice, so the last decision wins.
-	slices.SortFunc(chosen, func(a, b *StudentRecord) int { return b.decision().Time.Compare(a.decision().Time) })
-	if len(chosen) == 0 || len(chosen) > 1 && chosen[0].decision().Time.Equal(chosen[1].decision().Time) {
+	at := func(r *StudentRecord) time.Time { return r.decision().ChosenAt }
+	slices.SortFunc(chosen, func(a, b *StudentRecord) int { return at(b).Compare(at(a)) })
+	if len(chosen) == 0 || len(chosen) > 1 && at(chosen[0]).Equal(at(chosen[1])) {
 		return false
 	}
 	if chosen[0] == r {
@@ -114,20 +116,27 @@ func (s *recordSet) choose(r *StudentRecord, several decision.Entry) bool {
 }
 
 // isChosen reports whether the instructor has accepted a submission, or set its points, after the others had arrived.
+// A choice that a later one has replaced does not return when that one is outdated.
 func (s *recordSet) isChosen(r *StudentRecord, several decision.Entry) bool {
+	at := r.decision().ChosenAt
 	isLater := func(id string) bool {
-		return id != r.ID && s.byID[id] != nil && s.byID[id].arrived.After(r.decision().Time)
+		other := s.byID[id]
+		if id == r.ID || other == nil {
+			return false
+		}
+		decided := other.decision()
+		return other.arrived.After(at) || decided.ChosenAt.After(at) && decided.Seen.HasAnswer(several.Key())
 	}
 	if r.Result == nil || slices.ContainsFunc(several.Submissions, isLater) {
 		return false
 	}
-	settled := r.outcome().Settled
-	if slices.Contains(settled, several.Key()) {
+	answered := r.outcome().Answered
+	if slices.Contains(answered, several.Key()) {
 		return true
 	}
 	// Points for a student without a submission may have been set in ignorance of one under another id. Releases up to
 	// 2.0.0 listed that as a match to check.
-	return r.Result.PointsSet && (r.hasProgram() || slices.Contains(settled, string(decision.KindMatch)))
+	return r.Result.PointsSet && (r.hasProgram() || slices.Contains(answered, string(decision.KindMatch)))
 }
 
 // aboutOtherWork returns the function that asks about the entries of a kind, which do not name their student.

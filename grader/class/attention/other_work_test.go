@@ -14,7 +14,7 @@ import (
 
 // adasSubmissions is the entry about a student who has handed in both ada and ada-2.
 func adasSubmissions(id string) decision.Entry {
-	return decision.Entry{Kind: decision.KindSeveral, ID: id, Submissions: []string{"ada", "ada-2"}}
+	return decision.OneOfSeveral(id, []string{"ada", "ada-2"})
 }
 
 func classWithTwoOfAda() Index {
@@ -30,7 +30,7 @@ func classWithTwoOfAda() Index {
 func acceptsAt(id string, hour int) func(*Index) {
 	return func(class *Index) {
 		seen := decision.Facts{SheetEntries: []string{adasSubmissions(id).Key()}}
-		class.Notices.Decisions[id] = decision.Decision{Reviewed: true, Seen: seen, Time: atHour(hour)}
+		class.Notices.Decisions[id] = decision.Decision{Reviewed: true, Seen: seen, ChosenAt: atHour(hour)}
 	}
 }
 
@@ -51,6 +51,15 @@ func TestWhichOfAStudentsSubmissionsCounts(t *testing.T) {
 	}
 	isGone := func(class *Index) { class.Summaries = class.Summaries[1:] }
 	isUngraded := func(class *Index) { class.Notices.WithoutResult = []string{"ada"} }
+	acceptedInOldRelease := func(class *Index) {
+		seen := decision.Facts{Entries: []string{"several: ada, ada-2"}}
+		class.Notices.Decisions["ada"] = decision.Decision{Reviewed: true, Seen: seen, ChosenAt: atHour(2)}
+	}
+	isRescored := func(class *Index) {
+		decided := class.Notices.Decisions["ada-2"]
+		decided.Now.Score = "50"
+		class.Notices.Decisions["ada-2"] = decided
+	}
 	for _, test := range []struct {
 		name   string
 		steps  steps
@@ -60,6 +69,8 @@ func TestWhichOfAStudentsSubmissionsCounts(t *testing.T) {
 		{"nothing is decided", nil, "", true},
 		{"one is accepted", steps{acceptsAt("ada", 2)}, "ada", false},
 		{"the other is accepted later", steps{acceptsAt("ada", 2), acceptsAt("ada-2", 3)}, "ada-2", false},
+		{"and its score changes", steps{acceptsAt("ada", 2), acceptsAt("ada-2", 3), isRescored}, "", true},
+		{"release 2.0.0 has accepted the entry", steps{acceptedInOldRelease}, "", true},
 		{"one command accepts both", steps{acceptsAt("ada", 2), acceptsAt("ada-2", 2)}, "", true},
 		{"the other arrives later", steps{acceptsAt("ada", 2), arrivesAt("ada-2", 3)}, "", true},
 		{"the accepted one is downloaded again", steps{acceptsAt("ada", 2), arrivesAt("ada", 3)}, "ada", false},
@@ -160,11 +171,11 @@ func TestWhenASubmissionThatNamesAStudentIsSomebodyElses(t *testing.T) {
 	}{
 		{"nothing is known of it", new(StudentRecord), false},
 		{"it has its own row", &StudentRecord{Rows: uploaded.Rows{{}}}, true},
-		{"it is left out of the roster", decided(true, keyNotInRoster), true},
+		{"it is left out of the roster", decided(true, decision.KeyNotInRoster), true},
 		{"it is left out of the sheet", decided(true, decision.KeyNotInSheet), true},
 		{"a copy of the results says that it is decided", &StudentRecord{Result: &Summary{IsDecided: true}}, true},
 		{"only its zero is accepted", decided(true, decision.KeyZero), false},
-		{"an override only has a note on it", decided(false, keyNotInRoster), false},
+		{"an override only has a note on it", decided(false, decision.KeyNotInRoster), false},
 	} {
 		if got := test.record.isSomebodyElses(); got != test.want {
 			t.Errorf("%s: got %t", test.name, got)

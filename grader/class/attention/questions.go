@@ -72,13 +72,14 @@ func askLate(r StudentRecord) []Question { return r.warn(decision.KeyLate, r.Sta
 func askJudgeError(r StudentRecord) []Question {
 	return r.askIf(!r.program().hasScore(), "", r.program().Cause)
 }
-func askDraft(r StudentRecord) []Question       { return r.askIf(r.Status.Draft, decision.KeyDraft, "") }
-func askOtherCases(r StudentRecord) []Question  { return r.askIf(r.IsOnOtherCases, "other cases", "") }
-func askFlaky(r StudentRecord) []Question       { return r.askIf(r.program().Flaky, "flaky", "") }
-func askNotInRoster(r StudentRecord) []Question { return askAbout(r.NotInRoster, keyNotInRoster) }
-func askUngraded(r StudentRecord) []Question    { return askAbout(r.Ungraded, "") }
+func askDraft(r StudentRecord) []Question      { return r.askIf(r.Status.Draft, decision.KeyDraft, "") }
+func askOtherCases(r StudentRecord) []Question { return r.askIf(r.IsOnOtherCases, "other cases", "") }
+func askFlaky(r StudentRecord) []Question      { return r.askIf(r.program().Flaky, "flaky", "") }
+func askUngraded(r StudentRecord) []Question   { return askAbout(r.Ungraded, "") }
 
-const keyNotInRoster = "not in the roster"
+func askNotInRoster(r StudentRecord) []Question {
+	return askAbout(r.NotInRoster, decision.KeyNotInRoster)
+}
 
 // askWhose takes the place of askNotInRoster, whose key it shares, if something hints at a student.
 func askWhose(r StudentRecord) []Question {
@@ -290,7 +291,7 @@ func askDoubts(r StudentRecord) (all []Question) {
 				advice = "to grade that one instead, add to the override: program: " + wording.YAMLString(doubt.Program)
 			}
 		}
-		key := "doubt" + decision.KeyDetail + cmp.Or(doubt.Key, doubt.Text)
+		key := string(decision.KindDoubt) + decision.KeyDetail + cmp.Or(doubt.Key, doubt.Text)
 		all = append(all, r.adviseIf(!isAboutOverride(doubt), key, cmp.Or(doubt.Problem, doubt.Text), advice)...)
 	}
 	return all

@@ -136,7 +136,7 @@ func (class Index) joinNotInSheet(entries []AttentionEntry) []AttentionEntry {
 func askNewer(r StudentRecord) []Question {
 	for _, row := range r.Rows {
 		key := decision.ResubmissionKey(row)
-		if !row.Submission.IsNewer || row.Accepted != nil || slices.Contains(r.outcome().Settled, key) {
+		if !row.Submission.IsNewer || row.Accepted != nil || slices.Contains(r.outcome().Answered, key) {
 			continue
 		}
 		problem, advice := row.Submission.Problem()
@@ -158,7 +158,7 @@ func askMayBeLate(r StudentRecord) []Question {
 // askUndated asks about files that no date of a worksheet accounts for, unless the instructor has decided about them.
 func askUndated(r StudentRecord) []Question {
 	isUndated := slices.ContainsFunc(r.Rows, func(row uploaded.Row) bool { return row.Submission.IsUndated && row.Accepted == nil })
-	isDecided := r.Decision != nil && r.Decision.Seen.Files == r.Decision.Now.Files
+	isDecided := r.Decision != nil && r.Decision.IsAboutPresentFiles()
 	const problem = "the files or the worksheet may be from an old download"
 	const advice = "accept the score if these files count, and otherwise " + uploaded.DownloadAgain
 	return r.adviseIf(isUndated && !isDecided && !isRolledBack(r), "undated", problem, advice)

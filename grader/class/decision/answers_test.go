@@ -3,25 +3,96 @@ package decision
 import (
 	"slices"
 	"testing"
+	"time"
+
+	"isrgrade/grader/class/students"
 )
 
-func TestWhichQuestionsAboutOtherWorkACommandAnswers(t *testing.T) {
-	ungraded, notDownloaded := Entry{Kind: KindUngraded}.Key(), Entry{Kind: KindNotDownloaded}.Key()
-	several, named := Entry{Kind: KindSeveral}.Key(), Entry{Kind: KindNamed}.Key()
-	lostChoice := Entry{Kind: KindLostChoice}.Key()
-	all := []string{ungraded, notDownloaded, several, named, lostChoice, KeyLate}
+func answersOf(f Facts) []string {
+	return slices.DeleteFunc(f.keys(), func(key string) bool { return !f.HasAnswer(key) })
+}
+
+func TestWhichEntriesACommandAnswers(t *testing.T) {
+	several, rollback := Entry{Kind: KindSeveral}.Key(), Entry{Kind: KindRollback}.Key()
+	shown := Facts{Files: "1", Score: "0", Entries: []string{
+		several, rollback, "doubt: a.c", string(KindUngraded), string(KindNotDownloaded),
+		KeyNotInRoster, KeyNotInSheet + ": twice",
+	}}
+	all := shown.keys()
+	newFiles, newScore := shown, shown
+	newFiles.Files, newScore.Score = "2", "50"
+	accept, deduct, fix := Adjustment{Reviewed: true}, Adjustment{Deduct: points("5")}, Adjustment{Points: points("5")}
 	for _, test := range []struct {
-		name          string
-		set           Adjustment
-		settled, want []string
+		name        string
+		before, set Adjustment
+		now         Facts
+		undoes      bool
+		want        []string
 	}{
-		{"an acceptance", Adjustment{Reviewed: true}, nil, all},
-		{"points", Adjustment{Points: points("5")}, nil, []string{several, named, lostChoice, KeyLate}},
-		{"a deduction", Adjustment{Deduct: points("5")}, nil, []string{KeyLate}},
-		{"one after an acceptance", Adjustment{Deduct: points("5")}, []string{ungraded}, []string{ungraded, KeyLate}},
+		{name: "an acceptance", set: accept, now: shown, want: all},
+		{name: "points", set: fix, now: shown, want: []string{keyFiles, several, rollback, "doubt: a.c"}},
+		{name: "a program", set: Adjustment{Program: "a.c"}, now: shown, want: []string{keyFiles, "doubt: a.c"}},
+		{name: "a deduction", set: deduct, now: shown},
+		{"a second one", deduct, deduct, shown, true, nil},
+		{"one after an acceptance", accept, deduct, shown, false, all},
+		{"one after an acceptance of other files", accept, deduct, newFiles, false, nil},
+		{"one after an acceptance of another score", accept, deduct, newScore, false, []string{keyFiles}},
+		{"one in place of points", fix, deduct, shown, true, []string{several}},
+		{"an acceptance after a deduction", deduct, accept, shown, false, all},
 	} {
-		if got := withoutUnanswered(all, test.settled, test.set); !slices.Equal(got, test.want) {
+		store := Store{}.Clone()
+		if test.before != (Adjustment{}) {
+			facts := store.CommandFacts("ada", shown, test.before, false /* undoes */)
+			store.Add(Record{Kind: Commanded, Student: students.Student{ID: "ada"}, Adjustment: test.before, Facts: facts})
+		}
+		got := answersOf(store.CommandFacts("ada", test.now, test.set, test.undoes))
+		if !slices.Equal(got, test.want) {
 			t.Errorf("%s: answers %q, want %q", test.name, got, test.want)
+		}
+	}
+}
+
+func TestAcceptingAnswersNoEntryOfASheetThatIsNotListed(t *testing.T) {
+	store := Store{}.Clone()
+	seen := Facts{SheetEntries: []string{"gone"}, Unanswered: []string{"gone"}}
+	store.Add(Record{Kind: Commanded, Student: students.Student{ID: "ada"}, Facts: seen})
+	if store.CommandFacts("ada", Facts{}, Adjustment{Reviewed: true}, false /* undoes */).HasAnswer("gone") {
+		t.Error("the entry is answered")
+	}
+}
+
+func TestAMergedDecisionAnswersWhatEitherFolderDid(t *testing.T) {
+	ours := Facts{Entries: []string{"a", "b", "c"}, Unanswered: []string{keyFiles, "a", "b"}}
+	theirs := Facts{Entries: []string{"a", "b", "c", "d"}, Unanswered: []string{keyFiles, "a", "c", "d"}}
+	if got := answersOf(ours.joinedWith(theirs)); !slices.Equal(got, []string{"b", "c"}) {
+		t.Errorf("it answers %q", got)
+	}
+}
+
+func TestWhichEditOfAnOverrideChoosesAndAnswers(t *testing.T) {
+	for _, test := range []struct {
+		name         string
+		before, edit Adjustment
+		want         bool
+	}{
+		{"a new deduction", Adjustment{}, Adjustment{Deduct: points("5")}, false},
+		{"a new note", Adjustment{}, Adjustment{Note: "seen"}, false},
+		{"a note on points", Adjustment{Points: points("5")}, Adjustment{Points: points("5"), Note: "seen"}, false},
+		{"a deduction on a review", Adjustment{Reviewed: true}, Adjustment{Reviewed: true, Deduct: points("5")}, false},
+		{"a review", Adjustment{Note: "seen"}, Adjustment{Reviewed: true}, true},
+		{"other points", Adjustment{Points: points("5")}, Adjustment{Points: points("6")}, true},
+		{"a revision", Adjustment{Reviewed: true}, Adjustment{Reviewed: true, Revision: 1}, true},
+	} {
+		store, at := Store{}.Clone(), time.Unix(100, 0)
+		store.Add(Record{Kind: Overridden, Student: students.Student{ID: "ada"}, Adjustment: test.before})
+		store.Shown = map[string]Facts{"ada": {Files: "1", Entries: []string{"rollback"}}}
+		store = store.After(Snapshot{
+			Stamp: Stamp{Time: at}, Overrides: Overrides{"ada": test.edit}, Facts: store.Shown,
+			FormerID: func(id string) string { return id },
+		})
+		answers, chooses := store.Overrides["ada"].Facts.HasAnswer("rollback"), store.ChosenAt("ada").Equal(at)
+		if answers != test.want || chooses != test.want {
+			t.Errorf("%s: answers: %t, chooses: %t", test.name, answers, chooses)
 		}
 	}
 }

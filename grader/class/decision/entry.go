@@ -67,9 +67,11 @@ const (
 
 	KindUngraded      EntryKind = "ungraded work"
 	KindNotDownloaded EntryKind = "not downloaded"
-	KindSeveral       EntryKind = "several"
 	KindNamed         EntryKind = "named by"
 	KindLostChoice    EntryKind = "lost choice"
+	KindDoubt         EntryKind = "doubt"
+	// KindSeveral differs from "several", the key of releases up to 2.0.0, in which accepting chose no submission.
+	KindSeveral EntryKind = "one of several"
 
 	KindRollback     EntryKind = "return"
 	KindConflict     EntryKind = "conflict"
@@ -101,6 +103,7 @@ const (
 	KeyLate            = "late"
 	KeyDraft           = "draft"
 	KeyAboveMaximum    = "above the maximum"
+	KeyNotInRoster     = "not in the roster"
 	KeyNotInSheet      = string(KindNotInSheet)
 	KeyDetail          = ": " // not a key, but the separator between an entry's Kind and Detail in a key
 )

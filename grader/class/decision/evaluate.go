@@ -27,13 +27,15 @@ type Facts struct {
 	Entries []string `json:"entries,omitempty"`  // the keys of the student's entries on the list "Needs your attention"
 	// SheetEntries are the keys of the student's entries that came from a grade sheet.
 	SheetEntries []string `json:"sheet_entries,omitempty"`
+	// Unanswered has the keys that a decision with these facts settles without ending a hold; see [Facts.HasAnswer].
+	Unanswered []string `json:"unanswered,omitempty"`
 }
 
 // A Decision is what holds for a student now: the command and the override together, with the facts of this run.
 type Decision struct {
 	Name      string    // the student's name; needed only if there is no result
 	Seen, Now Facts     // the facts that the decision was made for, and the facts of this run
-	Time      time.Time // when the instructor last decided
+	ChosenAt  time.Time // see [State.ChosenAt]
 	Does      string    // the decision's effect in words, such as "10 points deducted"
 	// OneMember is the text of a warning if the override's key names one member of a group, and otherwise "".
 	OneMember string
@@ -52,6 +54,8 @@ type Outcome struct {
 	Score   *result.Points // the final score; nil if there is none
 	Listed  []Entry        // warnings about the decision itself; the caller adds the student's id and name
 	Settled []string       // the keys of the entries that the decision removes from "Needs your attention"
+	// Answered is the part of Settled that counts for an entry that holds the student.
+	Answered []string
 }
 
 // Evaluate computes the effect of a decision. A decision always applies to the score. It also settles (removes from the list
@@ -60,6 +64,7 @@ type Outcome struct {
 func (d Decision) Evaluate() Outcome {
 	score := Adjustment{Points: d.Points, Deduct: d.Deduct}.Of(d.Total).Score(d.Now, d.Total)
 	outcome := Outcome{Score: score, Settled: d.settled()}
+	outcome.Answered = slices.DeleteFunc(d.settled(), func(key string) bool { return !d.Seen.HasAnswer(key) })
 	list := func(kind EntryKind, m Message) {
 		if m != (Message{}) {
 			outcome.Listed = append(outcome.Listed, Entry{Kind: kind}.Saying(m))
@@ -101,6 +106,9 @@ func (d Decision) outdated() Message {
 	if d.Seen.Files != "" && d.Now.Files == "" {
 		changes = []string{"the submission has left the folder"}
 	}
+	if len(changes) == 0 && d.ChoosesProgram && !d.IsAboutPresentFiles() { // a deduction has followed the new files
+		changes = []string{filesChanged}
+	}
 	if len(changes) == 0 {
 		changes = removedEntries(d.Seen, d.Now)
 	}
@@ -110,6 +118,8 @@ func (d Decision) outdated() Message {
 	return Message{Problem: d.Does, Advice: strings.Join(changes, "; ")}
 }
 
+const filesChanged = "the files have changed"
+
 func workChanges(seen, now Facts, total result.Total) []string {
 	var changes []string
 	switch {
@@ -117,7 +127,7 @@ func workChanges(seen, now Facts, total result.Total) []string {
 	case seen.Files == "":
 		changes = append(changes, "the submission is newly graded")
 	default:
-		changes = append(changes, "the files have changed")
+		changes = append(changes, filesChanged)
 	}
 	if seen.Members != now.Members && seen.Members != "" && now.Members != "" {
 		changes = append(changes, "the members are now "+now.Members+" instead of "+seen.Members)

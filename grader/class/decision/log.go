@@ -24,6 +24,8 @@ type Record struct {
 	// ClearsNote is set if the command removes the student's note. Adjustment cannot express that, because an empty
 	// note there means that the old note is kept.
 	ClearsNote bool `json:"clears_note,omitempty"`
+	// Amends is set if the record changes only the note or the deduction, although Adjustment may repeat other parts.
+	Amends bool `json:"amends,omitempty"`
 	Stamp
 	File string `json:"file,omitempty"` // for an override, the configuration file that contains it
 	From string `json:"from,omitempty"` // if a merge has copied the record, the folder in which it was made

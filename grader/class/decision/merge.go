@@ -7,7 +7,6 @@ import (
 
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
-	"isrgrade/internal/lists"
 )
 
 // A Conflict describes another folder's decision that a merge rejected, because this folder had made a different decision about
@@ -91,8 +90,7 @@ func (s *Store) mergedCommand(id string, source Source, theirID string) Record {
 	case own.Exists() && own.Facts.Files == other.Facts.Files && own.Facts.Score == other.Facts.Score:
 		// Both folders made the same decision about the same files and score. Each command settled the entries that its own
 		// folder showed, so the merged command settles both sets.
-		own.Facts.Entries = lists.AppendNew(slices.Clone(own.Facts.Entries), other.Facts.Entries...)
-		own.Facts.SheetEntries = lists.AppendNew(slices.Clone(own.Facts.SheetEntries), other.Facts.SheetEntries...)
+		own.Facts = own.Facts.joinedWith(other.Facts)
 		r = own.As(Merged, Stamp{})
 		r.Replaces = true
 	}

@@ -112,6 +112,8 @@ func (s Store) overrideRecords(run Snapshot, current map[string]Facts) []Record 
 		}
 		if written.Adjustment.Equal(s.Overrides[formerID].Adjustment) {
 			r.Kind = OverrideFacts
+		} else {
+			r.Amends = written.Adjustment.amends(s.Overrides[formerID].Adjustment)
 		}
 		if formerID != id || encoded(written) != encoded(s.Overrides[id]) {
 			records = append(records, r)
@@ -168,6 +170,11 @@ func (s Store) withInferredFacts(run Snapshot, id string, now Facts) Record {
 	if !override.Reviewed {
 		seen.SheetEntries = withoutKey(seen.SheetEntries, KeyNotInSheet)
 	}
+	set := override
+	if override.amends(old.Adjustment) {
+		set = Adjustment{Program: override.Program} // any edit confirms the override itself
+	}
+	seen.Unanswered = s.unanswered(lastID, seen, set)
 	return Record{Adjustment: override, Facts: seen.WithKnownStatus(now.Status), FromFirstRun: fromFirstRun}
 }
 

@@ -87,14 +87,6 @@ func (s Store) Students() []students.Student {
 	return append(all, s.Rows.Students()...)
 }
 
-// DecidedAt returns the time of the instructor's last decision about a student, or the zero value.
-func (s Store) DecidedAt(id string) time.Time {
-	if history := s.History[id]; len(history) > 0 {
-		return history[len(history)-1].Time
-	}
-	return time.Time{}
-}
-
 // Describe describes a student's command and override in words, with their notes. The argument file is the name to print for
 // the configuration file that contains the override.
 func (s Store) Describe(id string, overrides Overrides, file string, total result.Total) string {
@@ -128,15 +120,14 @@ func (s Store) CommandFacts(id string, shown Facts, set Adjustment, undoes bool)
 		}
 	}
 	// Points have answered that question, so it is open again if they are undone.
-	if !accepts && undoes && set.Points == nil && s.Commands[id].Adjustment.Points != nil {
+	undoesPoints := !accepts && undoes && set.Points == nil && s.Commands[id].Adjustment.Points != nil
+	if undoesPoints {
 		for _, key := range []string{
 			KeyZero, KeyZeroByDeduction, KeyCostlyFault, KeyCrashes, KeyHangs, KeyEditedCases, KeyHiddenCases,
 		} {
 			facts.Entries = withoutKey(facts.Entries, key)
 		}
 	}
-	facts.Entries = withoutUnanswered(facts.Entries, old.Entries, set)
-	facts.SheetEntries = withoutUnanswered(facts.SheetEntries, nil, set)
 	isOther := func(key string) bool {
 		return !strings.HasPrefix(key, KeyNotInSheet) && !slices.Contains(old.Entries, key) && !slices.Contains(old.SheetEntries, key)
 	}
@@ -148,12 +139,20 @@ func (s Store) CommandFacts(id string, shown Facts, set Adjustment, undoes bool)
 	if !accepts {
 		old.SheetEntries = withoutKey(old.SheetEntries, KeyNotInSheet)
 	}
-	// Keep the sheet entries that the student's previous command settled, because a later sheet may raise them again.
-	facts.SheetEntries = lists.AppendNew(facts.SheetEntries, old.SheetEntries...)
 	for _, row := range s.Rows {
 		if accepts && row.ID == id && row.Submission.IsNewer {
 			facts.SheetEntries = lists.AppendNew(facts.SheetEntries, ResubmissionKey(row))
 		}
+	}
+	// Keep the sheet entries that the student's previous command settled, because a later sheet may raise them again.
+	// The instructor cannot answer one that is not listed now.
+	unlisted := slices.DeleteFunc(slices.Clone(old.Unanswered), func(key string) bool {
+		return slices.Contains(facts.keys(), key) || !slices.Contains(old.SheetEntries, key)
+	})
+	facts.SheetEntries = lists.AppendNew(facts.SheetEntries, old.SheetEntries...)
+	facts.Unanswered = lists.AppendNew(s.unanswered(id, facts, set), unlisted...)
+	if undoesPoints {
+		return facts.withoutAnswers(set)
 	}
 	return facts
 }

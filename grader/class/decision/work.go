@@ -3,7 +3,6 @@ package decision
 import (
 	"fmt"
 	"path/filepath"
-	"slices"
 	"strings"
 
 	"isrgrade/grader/class/students"
@@ -16,6 +15,8 @@ type Work struct {
 	Author students.Student `json:"author"`
 	Digest string           `json:"digest"` // of the files
 	Folder string           `json:"folder"` // the absolute path of the folder or archive that has it
+	// Out is where the output folder was when Folder was stored. It shows whether both have been moved since.
+	Out string `json:"out,omitempty"`
 	// IDs are the students of the class who may be its authors, as far as that is known without a sheet.
 	IDs []string `json:"ids,omitempty"`
 	// IsWithClass is set if Folder also has the rest of the class, so that batch can grade it as it is.
@@ -57,25 +58,8 @@ func NamedBy(id, unmatched string) Entry {
 	return entry.Saying(Message{Problem: "the unmatched submission " + unmatched + " may be theirs"})
 }
 
-// IsAboutOtherWork reports whether the kind is one of this file's, [KindNotDownloaded] or [KindLostChoice].
-func (k EntryKind) IsAboutOtherWork() bool {
-	return k == KindUngraded || k == KindNotDownloaded || k == KindSeveral || k == KindNamed || k == KindLostChoice
-}
-
 // KindOf returns the kind of the entry with the given key.
 func KindOf(key string) EntryKind {
 	kind, _, _ := strings.Cut(key, KeyDetail)
 	return EntryKind(kind)
-}
-
-// withoutUnanswered removes the keys about other work that a command does not answer, unless they are among settled.
-// Accepting answers all of them, and points also say which submission counts. A deduction for lateness must not decide
-// that by the way.
-func withoutUnanswered(keys, settled []string, set Adjustment) []string {
-	return slices.DeleteFunc(slices.Clone(keys), func(key string) bool {
-		kind := KindOf(key)
-		isAboutChoice := kind == KindSeveral || kind == KindNamed || kind == KindLostChoice
-		isAnswered := set.Reviewed || set.Points != nil && isAboutChoice
-		return kind.IsAboutOtherWork() && !isAnswered && !slices.Contains(settled, key)
-	})
 }

@@ -8,6 +8,7 @@ import (
 	"isrgrade/grader/class/journal"
 	"isrgrade/grader/class/manifest"
 	"isrgrade/internal/lists"
+	"isrgrade/internal/osfile"
 )
 
 // State is what an output folder stores, in today's form, whichever release wrote it.
@@ -46,6 +47,7 @@ func (f Folder) Load(results *journal.Journal, upgrader Upgrader) (State, error)
 
 	state := State{Run: run.Manifest, Journal: results}
 	state.Store, err = f.decisions()
+	f.relocate(state.Store.Refused)
 	if err != nil || state.Store.Shown != nil {
 		return state, err
 	}
@@ -56,6 +58,14 @@ func (f Folder) Load(results *journal.Journal, upgrader Upgrader) (State, error)
 	shown, err := upgrader.Facts(f, state)
 	state.Store = run.upgradeFacts(state.Store, shown)
 	return state, err
+}
+
+// relocate follows the work of refused batches, if it has been moved or copied together with the output folder.
+func (f Folder) relocate(refused []decision.Work) {
+	for i, work := range refused {
+		refused[i].Folder = manifest.Manifest{Out: work.Out}.Relocate(work.Folder, string(f))
+		refused[i].Out = osfile.RealPath(string(f))
+	}
 }
 
 // factsFromJournal completes the facts of a folder that has no facts.json. They matter only to its overrides, so

@@ -112,7 +112,7 @@ func TestAPlatformsColumnNeedsAMaximum(t *testing.T) {
 	} {
 		sheet, err := Read("sheet.csv", []byte(text))
 		if err == nil {
-			_, err = sheet.Fill([]assessment.Assessment{resultOf("5", 8000)}, Options{})
+			_, err = sheet.fillAlone([]assessment.Assessment{resultOf("5", 8000)}, Options{})
 		}
 		if !strings.Contains(fmt.Sprint(err), want) {
 			t.Errorf("%q: the error is %v, want advice with %q", text, err, want)

@@ -29,7 +29,7 @@ func TestWhatIsWrittenForAScoreWithABonus(t *testing.T) {
 
 func TestResultsWithoutAnyPointsCannotBeScaled(t *testing.T) {
 	results := []assessment.Assessment{{ID: "5"}, {ID: "6"}}
-	_, err := sheetOf(t, canvasLab+"Ann,5,\nBo,6,\n").Fill(results, Options{Scale: true})
+	_, err := sheetOf(t, canvasLab+"Ann,5,\nBo,6,\n").fillAlone(results, Options{Scale: true})
 	if err == nil || !strings.Contains(err.Error(), "the results at most 0") {
 		t.Errorf("got the error %v", err)
 	}
@@ -78,7 +78,7 @@ func TestARostersNewColumnIsNoPlatformsWhateverItsTitle(t *testing.T) {
 func TestAWorkbookCannotBeVerified(t *testing.T) {
 	sheet := sheetOf(t, "id,name\n5,Ann\n6,Bo\n")
 	sheet.isWorkbook = true
-	_, err := sheet.Verify(resultsOfRows(0b011), Options{Column: "Lab"})
+	_, err := sheet.verifyAlone(resultsOfRows(0b011), Options{Column: "Lab"})
 	if err == nil || !strings.Contains(err.Error(), useCSV) {
 		t.Errorf("got the error %v", err)
 	}

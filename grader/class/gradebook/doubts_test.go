@@ -139,7 +139,7 @@ func TestUnseenWorkStopsVerifyUnlessTheStudentIsExcused(t *testing.T) {
 			t.Fatal(err)
 		}
 		ann := resultOf("5", 8000)
-		got, err := sheet.Verify([]assessment.Assessment{ann},
+		got, err := sheet.verifyAlone([]assessment.Assessment{ann},
 			Options{Unseen: []decision.Work{{Author: studentsOf(ann)[0], Digest: "new files"}}})
 		if err != nil || len(got.Differences) != want {
 			t.Errorf("%s: got %+v (%v); want %d differences", cell, got.Differences, err, want)

@@ -81,7 +81,7 @@ func TestAnUnknownMaximumIsNeverUsedSilently(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			filling, err := sheet.Fill([]assessment.Assessment{resultOf("ann", 8000)}, Options{Scale: test.scale})
+			filling, err := sheet.fillAlone([]assessment.Assessment{resultOf("ann", 8000)}, Options{Scale: test.scale})
 			said := strings.Join(filling.Warnings, "\n")
 			if err != nil {
 				said = err.Error()
@@ -163,7 +163,7 @@ func TestAWorkbookWithAColumnForPointsIsRefused(t *testing.T) {
 	for _, header := range []string{"id,Lab (1)", "id,score"} {
 		sheet, err := Read("sheet.xlsx", []byte(workbook(t, header, "5,")))
 		if err == nil {
-			_, err = sheet.Fill(nil, Options{})
+			_, err = sheet.fillAlone(nil, Options{})
 		}
 		if problem, ok := errors.AsType[*Error](err); !ok || !strings.Contains(problem.Want, "CSV") {
 			t.Errorf("%s: the error is %v; want the advice to use CSV", header, err)
@@ -187,7 +187,8 @@ func TestWhichSheetsAreRefused(t *testing.T) {
 		t.Run(test.name, func(t *testing.T) {
 			sheet, err := Read("sheet.csv", []byte(test.sheet))
 			if err == nil {
-				_, err = sheet.process([]assessment.Assessment{resultOf("5", 8000)}, test.options, test.verifies)
+				results := []assessment.Assessment{resultOf("5", 8000)}
+				_, err = sheet.process(results, alone(results, test.options), test.verifies)
 			}
 			if (err == nil) != (test.want == "") || !strings.Contains(fmt.Sprint(err), test.want) {
 				t.Errorf("the error is %v; want %q", err, test.want)

@@ -184,7 +184,7 @@ type Options struct {
 	HadPoints map[string]bool
 	// Missing lists the students of the roster who have no submission.
 	Missing []students.Student
-	// Conclude is the [attention.Index.ConcludeWith] of the class. If it is nil, only the results and Known count.
+	// Conclude is the [attention.Index.ConcludeWith] of the class. It is required.
 	Conclude func([]uploaded.Row, []decision.Entry) map[string]attention.Conclusion
 	// Known holds the rows remembered from earlier sheets. They show which cells have since been changed on the platform.
 	Known []uploaded.Row
@@ -266,7 +266,7 @@ func (f *filler) prepare(results []assessment.Assessment) (err error) {
 		return err
 	}
 	f.checkOrder()
-	f.conclude(results)
+	f.conclude()
 	if f.accepted, err = f.rowsNamed("--accept", f.Accept); err != nil {
 		return err
 	}

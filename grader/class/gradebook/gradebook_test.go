@@ -45,7 +45,7 @@ func fill(t *testing.T, text, column string, scale bool, results ...assessment.A
 	if err != nil {
 		t.Fatal(err)
 	}
-	filling, err := sheet.Fill(results, Options{Column: column, Scale: scale})
+	filling, err := sheet.fillAlone(results, Options{Column: column, Scale: scale})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -146,7 +146,7 @@ func isRefusedOrConverted(t *testing.T, ten string) {
 		t.Fatal(err)
 	}
 	var wrong *Error
-	_, err = sheet.Fill([]assessment.Assessment{resultOf("501", 8750)}, Options{})
+	_, err = sheet.fillAlone([]assessment.Assessment{resultOf("501", 8750)}, Options{})
 	if !errors.As(err, &wrong) || !strings.Contains(err.Error(), "--scale") {
 		t.Errorf("the error is %v; want one that names --scale", err)
 	}
@@ -172,7 +172,7 @@ func TestASheetThatCannotBeFilledIsOneClearError(t *testing.T) {
 	} {
 		sheet, err := Read("sheet.csv", []byte(test.text))
 		if err == nil {
-			_, err = sheet.Fill([]assessment.Assessment{resultOf("7", 100), resultOf("501", 100)},
+			_, err = sheet.fillAlone([]assessment.Assessment{resultOf("7", 100), resultOf("501", 100)},
 				Options{Column: test.column})
 		}
 		var wrong *Error
@@ -234,7 +234,7 @@ func TestFillingChangesNothingElseOfAnySheet(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		filling, err := sheet.Fill(results, options)
+		filling, err := sheet.fillAlone(results, options)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -271,7 +271,7 @@ func TestTheSeparatorIsFoundWhateverTheTitlesAre(t *testing.T) {
 			t.Errorf("%q: %v", header, err)
 			continue
 		}
-		if _, err := sheet.Fill(nil, Options{Column: "Grade"}); err != nil {
+		if _, err := sheet.fillAlone(nil, Options{Column: "Grade"}); err != nil {
 			t.Errorf("%q: %v", header, err)
 		}
 	}
@@ -285,7 +285,7 @@ func FuzzSheet(f *testing.F) {
 		if err != nil {
 			return
 		}
-		filling, err := sheet.Fill(nil, Options{})
+		filling, err := sheet.fillAlone(nil, Options{})
 		if err == nil && !filling.IsRoster && !bytes.Equal(filling.Text, text) {
 			t.Fatalf("without results the sheet changes to %q", filling.Text)
 		}

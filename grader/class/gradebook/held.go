@@ -67,7 +67,7 @@ func (f *filler) named(author gradesheet.Author, name string) []int {
 }
 
 // conclude sets f.conclusions, once all work is assigned to its rows.
-func (f *filler) conclude(results []assessment.Assessment) {
+func (f *filler) conclude() {
 	var all []decision.Entry
 	f.rowCounts = map[string]int{}
 	for _, row := range f.observed {
@@ -77,16 +77,7 @@ func (f *filler) conclude(results []assessment.Assessment) {
 		f.otherWork[at] = f.entriesOfOtherWork(at)
 		all = append(all, f.otherWork[at]...)
 	}
-	conclude := f.Conclude
-	if conclude == nil {
-		index := attention.Index{Summaries: attention.SummarizeAll(results)}
-		index.Notices.Sheets.Rows = f.Known
-		for _, student := range f.Ungraded {
-			index.Notices.WithoutResult = append(index.Notices.WithoutResult, student.ID)
-		}
-		conclude = index.ConcludeWith
-	}
-	f.conclusions = conclude(f.observed, all)
+	f.conclusions = f.Conclude(f.observed, all)
 }
 
 // entriesOfOtherWork returns the entries about the work of a row that its score may lack, for each id of the row.

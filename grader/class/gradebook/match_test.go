@@ -68,7 +68,7 @@ func TestAnUnreadableSheetIsRefusedWithTheCause(t *testing.T) {
 	} {
 		sheet, err := Read("sheet.csv", []byte(text))
 		if err == nil {
-			_, err = sheet.Fill([]assessment.Assessment{{
+			_, err = sheet.fillAlone([]assessment.Assessment{{
 				ID: "5", Program: "Team A_5_assignsubmission_file",
 			}}, Options{Column: "Arvosana"})
 		}

@@ -16,7 +16,7 @@ func fillWith(t *testing.T, text string, options Options, results ...assessment.
 	if err != nil {
 		t.Fatal(err)
 	}
-	filling, err := sheet.Fill(results, options)
+	filling, err := sheet.fillAlone(results, options)
 	if err != nil {
 		t.Fatalf("%q: %v", text, err)
 	}

@@ -126,7 +126,7 @@ func TestWhichSheetCanBeVerified(t *testing.T) {
 		{"ID,Lab (1),Lab (2)\n5,,\n", "Lab", "name one of"},
 		{"ID,Lab (1),Lab (1)\n5,,\n", "Lab", "only one such column"},
 	} {
-		_, err := sheetOf(t, test.sheet).Verify([]assessment.Assessment{resultOf("5", 8000)},
+		_, err := sheetOf(t, test.sheet).verifyAlone([]assessment.Assessment{resultOf("5", 8000)},
 			Options{Column: test.column})
 		if (err != nil) != (test.want != "") || err != nil && !strings.Contains(err.Error(), test.want) {
 			t.Errorf("%+v: got the error %v", test, err)

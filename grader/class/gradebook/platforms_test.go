@@ -16,7 +16,7 @@ func TestACanvasColumnNeedsItsNumberOnlyIfItsNameIsNotUnique(t *testing.T) {
 		"Lab": "Lab (1)", "lab 2": "Lab 2 (2)", "Quiz (4)": "Quiz (4)", "Exam": "Exam",
 		"Quiz": `name one of "Quiz (3)", "Quiz (4)"`, "La": "no column for points",
 	} {
-		filling, err := sheet.Fill([]assessment.Assessment{resultOf("7", 100)}, Options{Column: name})
+		filling, err := sheet.fillAlone([]assessment.Assessment{resultOf("7", 100)}, Options{Column: name})
 		if err == nil && filling.Column != want || err != nil && !strings.Contains(err.Error(), want) {
 			t.Errorf("%q selects the column %q (%v); want %s", name, filling.Column, err, want)
 		}

@@ -34,7 +34,7 @@ func TestASheetWithALargerMaximumIsRefused(t *testing.T) {
 		t.Fatal(err)
 	}
 	var wrong *Error
-	_, err = sheet.Fill([]assessment.Assessment{resultOf("7", 100)}, Options{Column: "Grade"})
+	_, err = sheet.fillAlone([]assessment.Assessment{resultOf("7", 100)}, Options{Column: "Grade"})
 	if !errors.As(err, &wrong) || !strings.Contains(err.Error(), "--scale") {
 		t.Errorf("the error is %v; want one that names --scale", err)
 	}
@@ -47,7 +47,7 @@ func TestADuplicateColumnIsAnError(t *testing.T) {
 			t.Fatal(err)
 		}
 		var wrong *Error
-		_, err = sheet.Fill([]assessment.Assessment{resultOf("7", 100)}, Options{Column: column})
+		_, err = sheet.fillAlone([]assessment.Assessment{resultOf("7", 100)}, Options{Column: column})
 		if !errors.As(err, &wrong) || !strings.Contains(err.Error(), want) {
 			t.Errorf("column %q: the error is %v; want one with %q", column, err, want)
 		}
@@ -129,7 +129,7 @@ func TestTheMaximumIsFoundBelowManualPosting(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, err = read.Fill([]assessment.Assessment{resultOf("501", 8750)}, Options{Column: "Replication (123)"})
+	_, err = read.fillAlone([]assessment.Assessment{resultOf("501", 8750)}, Options{Column: "Replication (123)"})
 	if err == nil || !strings.Contains(err.Error(), "at most 20 points") {
 		t.Errorf("with a maximum of 20 the error is %v", err)
 	}
@@ -179,7 +179,7 @@ func TestACanvasAssignmentWithoutPointsIsRefused(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, scale := range []bool{false, true} {
-			_, err := sheet.Fill([]assessment.Assessment{resultOf("501", 8750)}, Options{Scale: scale})
+			_, err := sheet.fillAlone([]assessment.Assessment{resultOf("501", 8750)}, Options{Scale: scale})
 			if err == nil || !strings.Contains(err.Error(), want) || !strings.Contains(err.Error(), "points to 100 in Canvas") {
 				t.Errorf("%q, scale %t: got %v, want %s", rows, scale, err, want)
 			}

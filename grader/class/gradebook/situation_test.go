@@ -68,7 +68,7 @@ func (s situation) run(t *testing.T) Filling {
 	if s.ungraded {
 		options.Ungraded, results = studentsOf(results...), nil
 	}
-	filling, err := sheet.process(results, options, s.verify)
+	filling, err := sheet.process(results, alone(results, options), s.verify)
 	if err != nil {
 		t.Fatal(err)
 	}

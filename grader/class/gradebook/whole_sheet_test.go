@@ -124,7 +124,7 @@ func TestWhichMaximumIsRefused(t *testing.T) {
 		{"a column of notes has none", canvas + "Points Possible,,100,\nA,5,,\n", "Notes", ""},
 		{"Canvas's first row is empty", canvas + ",,,Manual\nPoints Possible,,100,\nA,5,,\n", "Lab", ""},
 	} {
-		_, err := sheetOf(t, test.sheet).Fill([]assessment.Assessment{resultOf("5", 8000)},
+		_, err := sheetOf(t, test.sheet).fillAlone([]assessment.Assessment{resultOf("5", 8000)},
 			Options{Column: test.column})
 		if (err != nil) != (test.want != "") || err != nil && !strings.Contains(err.Error(), test.want) {
 			t.Errorf("%s: got the error %v", test.name, err)
@@ -178,7 +178,7 @@ func TestAZeroThatDidNotArriveIsReportedOnlyByVerify(t *testing.T) {
 	m.fill(t, empty, Options{ZeroMissing: true}, ann)
 	for cell, want := range map[string]int{"": 1, "0": 0} {
 		sheet := sheetOf(t, "ID,Lab (1)\n,100\n6,"+cell+"\n5,80\n")
-		got, err := sheet.Verify([]assessment.Assessment{ann}, Options{Known: m.known})
+		got, err := sheet.verifyAlone([]assessment.Assessment{ann}, Options{Known: m.known})
 		if err != nil || len(got.Differences) != want || want > 0 && !got.Differences[0].LacksZero {
 			t.Errorf("with %q: got %+v (%v)", cell, got.Differences, err)
 		}
@@ -194,7 +194,7 @@ func TestNoCellAgreesWithAStudentWhoIsNotGradedYet(t *testing.T) {
 	} {
 		for _, cell := range []string{"0", ""} {
 			options := Options{Ungraded: []students.Student{{ID: "6", Program: "6.c"}}, InOtherShards: others}
-			got, err := sheetOf(t, "ID,Grade\n6,"+cell+"\n5,80\n").Verify([]assessment.Assessment{resultOf("5",
+			got, err := sheetOf(t, "ID,Grade\n6,"+cell+"\n5,80\n").verifyAlone([]assessment.Assessment{resultOf("5",
 				8000)}, options)
 			if err != nil || len(got.Differences) != 1 {
 				t.Errorf("%s, with %q: got %+v (%v)", name, cell, got.Differences, err)
@@ -216,8 +216,8 @@ func TestOnlyVerifyWarnsOfALaterAttemptBehindAGrade(t *testing.T) {
 		{"7,Needs Grading(80)", nil, 0},
 	} {
 		sheet := sheetOf(t, "Username,Lab [Total Pts: 100 Score] |1\n"+test.row+"\n6,80\n")
-		verified, err := sheet.Verify(results, Options{Accept: test.accept})
-		filled, _ := sheet.Fill(results, Options{Accept: test.accept})
+		verified, err := sheet.verifyAlone(results, Options{Accept: test.accept})
+		filled, _ := sheet.fillAlone(results, Options{Accept: test.accept})
 		if err != nil || len(verified.Warnings) != test.want || filled.Warnings != nil {
 			t.Errorf("%+v: verify warns %q (%v), and fill %q", test, verified.Warnings, err, filled.Warnings)
 		}

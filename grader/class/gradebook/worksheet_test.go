@@ -17,7 +17,8 @@ func TestEitherColumnOfDatesShowsThatAWorksheetIsOlder(t *testing.T) {
 	for _, of := range []string{"submission", "grade"} {
 		m, results := new(term), resultsOfRows(0b001)
 		m.fill(t, datedWorksheet(of, "Submitted for grading", friday), Options{}, results...)
-		_, err := sheetOf(t, datedWorksheet(of, "Submitted for grading", monday)).Fill(results, Options{Known: m.known})
+		sheet := sheetOf(t, datedWorksheet(of, "Submitted for grading", monday))
+		_, err := sheet.fillAlone(results, Options{Known: m.known})
 		if err == nil || !strings.Contains(err.Error(), "older than one that isrgrade has read: the "+of) {
 			t.Errorf("with the dates of the %s: got the error %v", of, err)
 		}

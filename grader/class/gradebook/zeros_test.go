@@ -154,7 +154,7 @@ func TestVerifyAsksForAWrittenZeroUntilASubmissionMayBeTheStudents(t *testing.T)
 		m.fill(t, test.header+"Ann Ash,5,\nCy Dale,7,\n", Options{Column: "Lab", ZeroMissing: true}, cy)
 		sheet := sheetOf(t, test.header+"Ann Ash,5,\nCy Dale,7,90\n")
 		for _, round := range []string{"first", "second"} {
-			got, err := sheet.Verify(append(test.late, cy), Options{Column: "Lab", Known: m.known})
+			got, err := sheet.verifyAlone(append(test.late, cy), Options{Column: "Lab", Known: m.known})
 			lacksZero := slices.ContainsFunc(got.Differences, func(d Difference) bool { return d.LacksZero })
 			if err != nil || lacksZero != test.want {
 				t.Errorf("%s: the %s verify finds %+v (%v)", test.name, round, got.Differences, err)
@@ -214,7 +214,7 @@ func TestTheAdviceForReplacingTheGradeOfAStudentWithoutAScore(t *testing.T) {
 		m, bo := new(term), resultOf("6", 8000)
 		m.fill(t, labHeader+"Ann Ash,5,,\nBo Birch,6,,\n", Options{Column: "Lab"}, resultOf("5", 7500), bo)
 		sheet := sheetOf(t, labHeader+"Ann Ash,5,"+test.cell+",\nBo Birch,6,80,\n")
-		_, err := sheet.Fill(append(test.results, bo), Options{
+		_, err := sheet.fillAlone(append(test.results, bo), Options{
 			Column: "Lab", Replace: []string{"5"}, Known: m.known, Ungraded: test.ungraded,
 			HadPoints: map[string]bool{"5": true},
 		})

@@ -25,7 +25,7 @@ func (m Manifest) Decisions(store decision.Store) map[string]decision.Decision {
 			Seen: inForce.Facts, Now: store.Shown[id], Does: joint.Describe(),
 			Points: joint.Points, Deduct: joint.Deduct, Total: m.Total,
 			Reviewed:       override.Reviewed || c.Accepts(override) || c.Adjustment.ChangesGrade(),
-			Time:           store.DecidedAt(id),
+			ChosenAt:       store.ChosenAt(id),
 			FromFirstRun:   inForce.FromFirstRun,
 			CanUndo:        c.Adjustment.ChangesGrade(),
 			ChoosesProgram: joint.Program != "",

@@ -47,7 +47,7 @@ func (m Manifest) HasOpenRollback(id string, store decision.Store) bool {
 // isRollbackOpenDespite is like [Manifest.HasOpenRollback], but is given the student's decision.
 func (m Manifest) isRollbackOpenDespite(id string, decided decision.Decision) bool {
 	r, found := m.Rollbacks[id]
-	return found && !r.Reverted && !slices.Contains(decided.Evaluate().Settled, r.Entry(id).Key())
+	return found && !r.Reverted && !slices.Contains(decided.Evaluate().Answered, r.Entry(id).Key())
 }
 
 // A FileChange describes how the files of a submission have changed from one run to the next. It is the input of

@@ -16,32 +16,23 @@ import (
 	"isrgrade/internal/textfmt"
 )
 
-// WriteCSV writes a gradebook with one row per result and one column for each id in stages. It returns an error if a
-// result has another stage. Times are sums over the cases in ms, and memory is the maximum in KiB.
-// The column "held" stays empty, since that takes an output folder.
-func WriteCSV(w io.Writer, stages []string, results resultSeq) error {
-	table, err := newCSVTable(stages, results)
-	if err != nil {
-		return err
-	}
-	return table.write(w, nil)
-}
-
-// A csvTable is a gradebook without its last column, "held", which is known only once all results are read.
-type csvTable struct {
+// A CSVTable is a gradebook without its last column, "held", which is known only once all results are read.
+type CSVTable struct {
 	stages, ids []string
 	rows        [][]string
 }
 
-func newCSVTable(stages []string, results resultSeq) (csvTable, error) {
-	table := csvTable{stages: stages}
+// NewCSVTable makes a gradebook with one row per result and one column for each id in stages. It returns an error if a
+// result has another stage. Times are sums over the cases in ms, and memory is the maximum in KiB.
+func NewCSVTable(stages []string, results resultSeq) (CSVTable, error) {
+	table := CSVTable{stages: stages}
 	for a, err := range results {
 		if err != nil {
-			return csvTable{}, fmt.Errorf("read the results: %w", err)
+			return CSVTable{}, fmt.Errorf("read the results: %w", err)
 		}
 		row, err := csvRow(stages, a)
 		if err != nil {
-			return csvTable{}, err
+			return CSVTable{}, err
 		}
 		table.ids = append(table.ids, a.ID)
 		table.rows = append(table.rows, row)
@@ -49,7 +40,8 @@ func newCSVTable(stages []string, results resultSeq) (csvTable, error) {
 	return table, nil
 }
 
-func (t csvTable) write(w io.Writer, holds map[string]attention.Hold) error {
+// Write writes the table, with the reason of each student's hold in the last column.
+func (t CSVTable) Write(w io.Writer, holds map[string]attention.Hold) error {
 	rows := [][]string{csvHeader(t.stages)}
 	for i, row := range t.rows {
 		rows = append(rows, append(row, csvText(holds[t.ids[i]].Reason())))

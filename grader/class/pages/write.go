@@ -73,14 +73,14 @@ func Write(class Input, last ReportRecord) (ReportRecord, error) {
 		}
 	}
 	index := class.Index
-	var table csvTable
+	var table CSVTable
 	err = broadcast(concealed, // passes each result to all of these writers
 		toFile(folder.JSONFile, func(w io.Writer, results resultSeq) error {
 			return assessment.WriteClass(w, class.Run.Roster, results)
 		}),
 		toFile(folder.JUnitFile, WriteJUnit),
 		func(results resultSeq) (err error) {
-			table, err = newCSVTable(stages, results)
+			table, err = NewCSVTable(stages, results)
 			return err
 		},
 		func(results resultSeq) (err error) {
@@ -102,8 +102,8 @@ func Write(class Input, last ReportRecord) (ReportRecord, error) {
 }
 
 // finish writes the reports that need the whole class, and removes the pages that it no longer has.
-func (w writer) finish(index attention.Index, table csvTable) error {
-	writeTable := func(file io.Writer) error { return table.write(file, attention.Holds(index)) }
+func (w writer) finish(index attention.Index, table CSVTable) error {
+	writeTable := func(file io.Writer) error { return table.Write(file, attention.Holds(index)) }
 	if err := replaceFile(w.Out, folder.CSVFile, writeTable); err != nil {
 		return err
 	}

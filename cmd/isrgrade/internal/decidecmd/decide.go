@@ -131,7 +131,7 @@ func decideRequest(ctx *cli.Context, ids []string) (request class.Request, err e
 	case !request.Undo && !wanted.Reviewed && !changesGrade && !ctx.IsSet("note"):
 		err = usage.Errorf("there is nothing to decide; add --accept, --points, --deduct, --program or --undo")
 	case wanted.Reviewed && changesGrade:
-		err = usage.Errorf("--accept keeps the score; leave it out, since any decision settles the entries")
+		err = usage.Errorf("--accept keeps the score; leave it out or, to end a hold, give it in a command of its own")
 	case wanted.Points != nil && wanted.Deduct != nil:
 		err = usage.Errorf("both --points and --deduct are given; give --points to set the score, or --deduct to subtract from it")
 	}

@@ -121,12 +121,12 @@ func writeDifferences(out io.Writer, all []gradebook.Difference, book class.Grad
 		case d.IsConflict:
 			conflicts = append(conflicts, d)
 		default:
-			writeDifference(out, d, book)
+			writeDifference(out, d, book, command)
 		}
 	}
 	if conflicts != nil {
 		fmt.Fprintln(out, "Changed on both sides, so the platform's grade does not come from the final score:")
-		ids, _ := writeGroup(out, conflicts, book)
+		ids, _ := writeGroup(out, conflicts, book, command)
 		fmt.Fprintf(out, "Write the final scores, and upload that file:\n  %s\n", textfmt.Visible(command("fill", "--replace", ids)))
 		if slices.ContainsFunc(conflicts, func(d gradebook.Difference) bool { return d.AgreeingScore == nil }) {
 			fmt.Fprintln(out, "To keep such a grade instead, accept that student by id when you verify.")
@@ -134,7 +134,7 @@ func writeDifferences(out io.Writer, all []gradebook.Difference, book class.Grad
 	}
 	if acceptedBefore != nil {
 		fmt.Fprintln(out, "Accepted before, but the final score has changed since:")
-		ids, replaceable := writeGroup(out, acceptedBefore, book)
+		ids, replaceable := writeGroup(out, acceptedBefore, book, command)
 		fmt.Fprintf(out, "To keep these grades, accept them again:\n  %s\n", textfmt.Visible(command("verify", "--accept", ids)))
 		if replaceable != "" {
 			fmt.Fprintf(out, "If the new scores count, write them, and upload that file:\n  %s\n", textfmt.Visible(command("fill", "--replace", replaceable)))
@@ -144,10 +144,12 @@ func writeDifferences(out io.Writer, all []gradebook.Difference, book class.Grad
 
 // writeGroup lists a group of rows that differ from the final scores. It returns two comma-separated lists of students' ids,
 // for use with --accept and --replace: those of all the rows, and those of the rows whose cell --replace would overwrite.
-func writeGroup(out io.Writer, group []gradebook.Difference, book class.Grades) (all, replaceable string) {
+func writeGroup(
+	out io.Writer, group []gradebook.Difference, book class.Grades, command SheetCommand,
+) (all, replaceable string) {
 	var ids, toReplace []string
 	for _, d := range group {
-		writeDifference(out, d, book)
+		writeDifference(out, d, book, command)
 		ids = append(ids, d.SheetID)
 		if d.CanReplace {
 			toReplace = append(toReplace, d.SheetID)
@@ -156,7 +158,7 @@ func writeGroup(out io.Writer, group []gradebook.Difference, book class.Grades) 
 	return strings.Join(ids, ","), strings.Join(toReplace, ",")
 }
 
-func writeDifference(out io.Writer, d gradebook.Difference, book class.Grades) {
+func writeDifference(out io.Writer, d gradebook.Difference, book class.Grades, command SheetCommand) {
 	line := valuesOf(d) + "; " + d.Why
 	if d.Known != "" {
 		line += " from " + d.Known
@@ -164,6 +166,10 @@ func writeDifference(out io.Writer, d gradebook.Difference, book class.Grades) {
 	fmt.Fprintf(out, "  %s\n", textfmt.Visible(line))
 	for _, choice := range book.HowToEnd(d.Hold) {
 		fmt.Fprintln(out, "   ", textfmt.Visible(strings.TrimSpace(choice.Text+" "+choice.Command)))
+	}
+	if d.Hold.HasNothingToAccept() {
+		accept := textfmt.Visible(command("verify", "--accept", d.SheetID))
+		fmt.Fprintf(out, "    if the new download lacks it too, to leave the cell as it is: %s\n", accept)
 	}
 	if d.AgreeingScore != nil {
 		fmt.Fprintf(out, "    if that grade is right, make it the final score: %s\n", howToSetPoints(book, d.ID, *d.AgreeingScore))
