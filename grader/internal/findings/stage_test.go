@@ -82,3 +82,14 @@ func TestAFaultOfTheNextStageIsNotListedAgain(t *testing.T) {
 		}
 	}
 }
+
+func TestAMistakeOfAnotherStageIsNotTheFaultOfTheNextOne(t *testing.T) {
+	var b builder
+	b.Step = &result.Step{Stage: "5-rejoin"}
+	for stage, want := range map[string]bool{"5-rejoin": true, "3-shrink": false, "7-min-isr": false} {
+		f := Finding{Kind: Mistake, Stage: stage, failsFrom: stage, Example: &Example{}}
+		if got := b.failsNextStage(f); got != want {
+			t.Errorf("a mistake in %s: got %t, want %t", stage, got, want)
+		}
+	}
+}

@@ -167,3 +167,12 @@ func TestAToolIsFoundUnderEachOfItsUsualNames(t *testing.T) {
 		t.Error("the command dotnet is asked for an SDK, which a built program does not need")
 	}
 }
+
+func TestALoopOverATemporaryIsTriedAsCXX23AfterEachOlderStandard(t *testing.T) {
+	const code = "for (auto id : members().ids) print(id);"
+	for standard, want := range map[string]bool{"-std=c++17": true, "-std=gnu++20": true, "-std=gnu++2b": false} {
+		if got := cxxVariants()[0].MayDiffer(code, standard); got != want {
+			t.Errorf("%s: got %t, want %t", standard, got, want)
+		}
+	}
+}

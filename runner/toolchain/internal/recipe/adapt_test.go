@@ -116,6 +116,10 @@ func TestWhenRustcBuildsTheLibraryOfACargoPackage(t *testing.T) {
 				"../a.rs": ""}, "",
 		},
 		{"a name with a blank", "Rust", texts{"Cargo.toml": "[package]\nname = \"a b\"", "src/lib.rs": ""}, ""},
+		{
+			"a library with a name of its own", "Rust",
+			texts{"Cargo.toml": "[package]\nname = \"lab\"\n[lib]\nname = \"isr\"", "src/lib.rs": ""}, "isr",
+		},
 		{"an invalid manifest", "Rust", texts{"Cargo.toml": "[lib]\nname = \"a\"\npath = 1", "src/lib.rs": ""}, ""},
 	} {
 		w := copyOf(t, test.files)
