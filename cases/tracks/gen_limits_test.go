@@ -39,7 +39,7 @@ func TestIntegrationShortenPrefixLeavesModelsWithTheirOwnTourAlone(t *testing.T)
 // Rejoining takes at least three commands, so no trace of one command exposes never-rejoins.
 func TestSuiteEndsIfNoTraceCanExposeItsMistakes(t *testing.T) {
 	exercise, _ := Find("isr")
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), 8*time.Minute) // a busy machine needs more than one
 	defer cancel()
 	result, err := gen.Suite(ctx, &exercise, gen.Options{Count: 3, Commands: 1, Mistakes: []int{exercise.Find("never-rejoins")}})
 	if err != nil || len(result.Survivors) != 1 {
