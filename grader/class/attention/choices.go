@@ -111,14 +111,17 @@ func (c Concern) acceptChoices(out string) []Choice {
 	c.Entries = slices.DeleteFunc(slices.Clone(c.Entries), func(e AttentionEntry) bool {
 		return slices.Contains(several, e.ID)
 	})
-	if c.idsWhere(func(e AttentionEntry) bool { return !e.HidesWork && !e.Stays }) != nil {
+	hiding := c.idsWhere(func(e AttentionEntry) bool { return e.HidesWork })
+	lead := ""
+	if hiding != nil && c.idsWhere(func(e AttentionEntry) bool { return !e.HidesWork && !e.Stays }) != nil {
 		c.Entries = slices.DeleteFunc(slices.Clone(c.Entries), func(e AttentionEntry) bool { return e.HidesWork })
+		lead = "for the others, " // or it would read as a second choice for the same students
 	}
 	accept := DecideCommand(out, "--accept", c.idsWhere(func(e AttentionEntry) bool { return !e.Stays })...)
 	if accept == "" {
 		return nil
 	}
-	return []Choice{{Text: c.effectOfAccepting()}, {Command: accept}} // both can be long
+	return []Choice{{Text: lead + c.effectOfAccepting()}, {Command: accept}} // both can be long
 }
 
 // arrivedWorkChoices says how to remove the points that were set for students who have handed in since. It precedes

@@ -97,6 +97,19 @@ func TestWorkThatPointsHideIsNotAcceptedAlongWithOthers(t *testing.T) {
 	}
 }
 
+func TestAChoiceThatLeavesOutAStudentSaysSo(t *testing.T) {
+	ben, cy := AttentionEntry{ID: "ben", Score: "19"}, AttentionEntry{ID: "cy", Score: "10", HidesWork: true}
+	for want, entries := range map[string][]AttentionEntry{
+		"for the others, to keep the score of 19:": {cy, ben},
+		"to keep the score of 19:":                 {ben},
+		"to keep the score of 10:":                 {cy},
+	} {
+		if got := (Concern{Entries: entries}).acceptChoices("out")[0].Text; got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
 func TestAScoreThatManyStudentsShareIsNamed(t *testing.T) {
 	var c Concern
 	for id := range strings.SplitSeq("abcdefghijkl", "") {

@@ -202,8 +202,13 @@ func (s Summary) newFaults() string {
 	if s.IfFixed != "" {
 		return "it has " + s.IfFixed
 	}
-	if cause := cmp.Or(s.Cause, s.FirstFinding); cause != "" && s.Verdict != result.JudgeError {
-		return "the cause: " + cause
+	switch {
+	case s.Verdict == result.JudgeError:
+		return ""
+	case s.Cause != "":
+		return "the cause: " + s.Cause
+	case s.FirstFinding != "": // later findings may cost more
+		return "its first finding: " + s.FirstFinding
 	}
 	return ""
 }

@@ -159,6 +159,7 @@ func TestOnlyAKnownCauseIsNamedForANewProgram(t *testing.T) {
 		want    string
 	}{
 		{Summary{MaxScore: 10000, Cause: "it crashes"}, "the cause: it crashes"},
+		{Summary{MaxScore: 10000, FirstFinding: "it shrinks early"}, "its first finding: it shrinks early"},
 		{Summary{MaxScore: 10000}, ""},
 		{Summary{MaxScore: 10000, Cause: "the disk is full", Verdict: result.JudgeError}, ""},
 	} {

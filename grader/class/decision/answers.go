@@ -18,8 +18,8 @@ func (a Adjustment) answers(key string) bool {
 	switch KindOf(key) {
 	case keyFiles, KindDoubt, KindMissingProgram:
 		return a.Reviewed || a.Points != nil || a.Program != ""
-	case KindUngraded, KindNotDownloaded, KindNotInSheet, KeyNotInRoster: // points would not reach the work or its author
-		return a.Reviewed
+	case KindUngraded, KindNotDownloaded, KindNotInSheet, KeyNotInRoster:
+		return a.Reviewed // Points would not reach the work or its author.
 	}
 	return a.Reviewed || a.Points != nil
 }
