@@ -25,7 +25,7 @@ func TestWhatAStudentIsToldIfCMakeListsIsNotApplied(t *testing.T) {
 	}{
 		{"a typo outside any project", "cc", "", nil, typo, "", ""},
 		{"a typo in a plain project", "cc", plainProject, nil, typo, "", ""},
-		{"a macro might mend it", "cc", withMacro, nil, typo, "", missing + guess},
+		{"a macro might fix it", "cc", withMacro, nil, typo, "", missing + guess},
 		{"two headers fit", "cc", plainProject, twoHeaders, "", "", missing + guess},
 		{"the compiler takes too long", "cc", withMacro, nil, tooSlow, "", ""},
 		{"CMake names its error", "cc cmake", withMacro, nil, "", "CMake Error: a", failed + "The error was"},
