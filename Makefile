@@ -91,8 +91,10 @@ integration-kotlin: # only the integration tests of Kotlin programs
 integration-dotnet: # only the tests that need the .NET SDK
 	CGO_ENABLED=0 ISRGRADE_TIER=integration $(GOTEST) -- -vet=off -run '^TestIntegrationDotnet$$' ./cmd/isrgrade/e2e
 
-integration-wine: # check programs with the Windows builds of their tools under Wine; needs micromamba
-	test -d out/.windows || .ci/wine-tools "$$PWD/out/.windows"
+out/.windows:
+	.ci/wine-tools "$$PWD/$@"
+
+integration-wine: out/.windows # check programs with the Windows builds of their tools under Wine; needs micromamba
 	CGO_ENABLED=0 ISRGRADE_TIER=integration ISRGRADE_WINE_TOOLS="$$PWD/out/.windows" $(GOTEST) -- -vet=off -timeout 30m -run LanguagesUnderWine ./cmd/isrgrade/e2e
 
 image-check: # build deploy/Dockerfile with docker or podman, and grade each language in it
