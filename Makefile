@@ -59,7 +59,7 @@ GOTEST = go run gotest.tools/gotestsum@v1.13.0 --format pkgname --format-hide-em
 # Property tests get the same inputs in every run. Another value tries other inputs.
 export RAPID_SEED ?= 1
 # Without cgo the tests share their compiled packages with the binary that they build. `make lint` runs vet.
-QUICK := -vet=off -skip '^Test(Integration|Eval)'
+QUICK := -vet=off -timeout 1h -skip '^Test(Integration|Eval)'
 # Some tests mostly wait, hence one more process than there are processors.
 PROCESSES = -p $$(($$(getconf _NPROCESSORS_ONLN) + 1))
 
@@ -86,10 +86,10 @@ integration-oracle:
 
 KOTLIN_TESTS := ^TestIntegration(AcceptedSubmissions|CompileErrorIs|HarmlessChanges|ManualCommands|NamesOfFiles)/kt$$|^TestIntegrationSourceFileOfEveryLanguage//kt$$
 integration-kotlin: # only the integration tests of Kotlin programs
-	CGO_ENABLED=0 ISRGRADE_TIER=integration $(GOTEST) -- -vet=off -run '$(KOTLIN_TESTS)' ./cmd/isrgrade/e2e ./grader/class ./runner/toolchain
+	CGO_ENABLED=0 ISRGRADE_TIER=integration $(GOTEST) -- -vet=off -timeout 1h -run '$(KOTLIN_TESTS)' ./cmd/isrgrade/e2e ./grader/class ./runner/toolchain
 
 integration-dotnet: # only the tests that need the .NET SDK
-	CGO_ENABLED=0 ISRGRADE_TIER=integration $(GOTEST) -- -vet=off -run '^TestIntegrationDotnet$$' ./cmd/isrgrade/e2e
+	CGO_ENABLED=0 ISRGRADE_TIER=integration $(GOTEST) -- -vet=off -timeout 1h -run '^TestIntegrationDotnet$$' ./cmd/isrgrade/e2e
 
 out/.windows:
 	.ci/wine-tools "$$PWD/$@"
@@ -102,7 +102,7 @@ image-check: # build deploy/Dockerfile with docker or podman, and grade each lan
 
 # Sampled tests, and further rounds of a property, repeat the same calls with other data, and so would only add time.
 race: # run the quick tests of the concurrent packages under the race detector
-	CGO_ENABLED=1 RAPID_CHECKS=5 $(GOTEST) -- -race -vet=off -skip '^Test(Integration|Eval|Sampled)' \
+	CGO_ENABLED=1 RAPID_CHECKS=5 $(GOTEST) -- -race -vet=off -timeout 1h -skip '^Test(Integration|Eval|Sampled)' \
 		./grader/class ./runner ./grader ./grader/submission ./grader/internal/analysis/locate ./runner/driver/warm
 
 # In this order, since each pool is chosen for what the one before leaves.

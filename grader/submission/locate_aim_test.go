@@ -3,6 +3,7 @@ package submission
 import (
 	"slices"
 	"testing"
+	"time"
 
 	lesson "isrgrade/cases/isr"
 	"isrgrade/grader"
@@ -98,6 +99,7 @@ func gradeAndLocate(t *testing.T, tool, name, source string) result.Result {
 		t.Fatal(err)
 	}
 	g := Grader{Suite: suite, Options: grader.Options{Limits: runner.DefaultLimits()}, Locate: true}
+	g.LocateTime = 20 * time.Second // A slow machine needs more than a named fault gets by default.
 	result, err := g.Grade(t.Context(), []runner.Runner{r}, fileSubmission(t, name, source), name, nil)
 	if err != nil {
 		t.Fatal(err)

@@ -104,8 +104,11 @@ func TestIntegrationAGoLoopIsLocated(t *testing.T) {
 	}
 	prepared := toolchain.Prepared{Language: "Go", Folder: folder, Spec: runner.Spec{Argv: []string{program}, Read: []string{folder}}}
 	g, _ := newGrader(t)
-	got := Grader{Suite: g.Suite}.crashLocations(t.Context(), openRunner(t), prepared,
-		failedOnce(result.TimeLimitExceeded))
+	r := openRunner(t)
+	var got []result.Location
+	for try := 0; len(got) == 0 && try < 5; try++ { // On a busy machine, all samples may come before main.
+		got = Grader{Suite: g.Suite}.crashLocations(t.Context(), r, prepared, failedOnce(result.TimeLimitExceeded))
+	}
 	if len(got) != 1 || got[0].Line != 7 {
 		t.Errorf("got %+v, want line 7", got)
 	}

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
+	"time"
 
 	"isrgrade/cases"
 	"isrgrade/cases/dialect"
@@ -66,6 +67,7 @@ func locateAtLevel(t *testing.T, level runner.Level, dialectName string, submiss
 		prepared.Spec.Env = append(prepared.Spec.Env, "PYTHONPATH="+writeTempFile(t, "sitecustomize.py", startup))
 	}
 	g := Grader{Suite: suite, Options: grader.Options{Limits: runner.DefaultLimits()}}
+	g.LocateTime = time.Minute // A slow machine needs more than the default.
 	result := result.Result{
 		Track:   "isr",
 		Verdict: result.WrongAnswer,

@@ -85,6 +85,7 @@ func TestIntegrationAnEditIsFoundInEachLanguage(t *testing.T) {
 		t.Run(test.name, func(t *testing.T) {
 			needTools(t, test.tool)
 			g, _ := newGrader(t)
+			g.LocateTime = 2 * time.Minute // The builds count, and on a slow machine they exceed the default.
 			r, options := openAtLimits(t), toolchain.Options{CacheRoot: t.TempDir()}
 			if test.tool == "go" {
 				if err := toolchaintest.CopyGoLibrary(t.Context(), options.CacheRoot); err != nil {

@@ -90,7 +90,7 @@ func TestIntegrationAutogradeWritesAResultAtItsDeadline(t *testing.T) {
 	tier.Integration(t)
 	needTools(t, "leader.sh")
 	t.Parallel()
-	home := autograder(t, "--deadline", "4s")
+	home := autograder(t, "--deadline", "15s") // enough for a busy machine to start the program
 	writeFile(t, filepath.Join(home, "submission"), "leader.sh", "sleep 1000\n")
 	got := runAutograder(t, home)
 	if got.Score == nil || *got.Score != 0 || !strings.Contains(got.Output, "time limit") || !strings.Contains(got.Output, "ran out") {

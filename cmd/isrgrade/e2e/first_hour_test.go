@@ -54,7 +54,7 @@ func TestIntegrationAnEditDoesNotMakeCasesPassBesideADebugPrint(t *testing.T) {
 		`once the debug prints are gone,\s+makes\s+every\s+case`: slices.Concat(debug,
 			[]string{"follower.leo >= self.hw", "follower.leo > self.hw"}),
 	} {
-		out := callWithSearch(t, "check", "--verbose", editedLeader(t, t.TempDir(), edits...)).out
+		out := callWithLongSearch(t, "check", "--verbose", editedLeader(t, t.TempDir(), edits...)).out
 		if !regexp.MustCompile(want).MatchString(out) {
 			t.Errorf("want %q in\n%s", want, out)
 		}

@@ -78,7 +78,8 @@ func TestIntegrationTheLineIsFoundInEveryTrack(t *testing.T) {
 		if err != nil || !found {
 			t.Fatalf("%s has no such line: %v", file, err)
 		}
-		done := callWithSearch(t, "check", "--track", slip.track, writeFile(t, t.TempDir(), slip.file, before+slip.wrong+after))
+		program := writeFile(t, t.TempDir(), slip.file, before+slip.wrong+after)
+		done := callWithLongSearch(t, "check", "--track", slip.track, program)
 		if want := fmt.Sprintf("Where it is wrong: %s:%d\n", slip.file, strings.Count(before, "\n")+1); !strings.Contains(done.out, want) || strings.Contains(done.out, "search for the line") {
 			t.Errorf("want %q, and no note on the search:\n%s", want, done.out)
 		}

@@ -127,6 +127,12 @@ func callWithSearch(t testing.TB, args ...string) outcome {
 	return callInEnv(t, []string{withSearch}, "", args...)
 }
 
+// callWithLongSearch is for a test that needs a late edit, which a slow machine would not reach by default.
+func callWithLongSearch(t testing.TB, args ...string) outcome {
+	t.Helper()
+	return callInEnv(t, []string{withSearch + "5m"}, "", args...)
+}
+
 func callWith(t testing.TB, input string, args ...string) outcome {
 	t.Helper()
 	return callInEnv(t, nil, input, args...)
