@@ -23,7 +23,7 @@ func (g Grader) explainSilence(ctx context.Context, r runner.Runner, program gra
 	}
 	switch g.probe(ctx, r, program.Spec) {
 	case endsAfterReading:
-		hint.Advice += ". It does read standard input"
+		hint.Advice += ". A test showed that it does read standard input"
 	case endsWithoutReading:
 		hint.Advice += ". It ends without reading standard input"
 	}

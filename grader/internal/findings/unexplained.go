@@ -43,7 +43,8 @@ func (b builder) withUnexplained(others []Finding) []Finding {
 		return others
 	}
 	f.Example = b.unexplainedExample(len(OfKind(others, Mistake, Behavior)) > 0)
-	if b.Remaining != nil {
+	// The residual counts only wrong lines, so it would leave out cases like an example that lacks one.
+	if b.Remaining != nil && (f.Example == nil || f.Example.Kind != result.DifferenceMissing) {
 		f.details = NoteLabel.of(b.Remaining.Words() + ".")
 	}
 	if b.precedesAll(explaining) {
