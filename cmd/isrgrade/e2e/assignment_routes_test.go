@@ -88,11 +88,18 @@ func newRandomAssignment(t *testing.T, track cases.Track, random *rand.Rand) ran
 		}
 		a.write("mine/README.md", secretCase)
 	}
-	a.write("secret/"+secretCase+".trace", builtIn[random.IntN(len(builtIn))].Trace.String())
+	a.write("secret/"+secretCase+".trace", withLastStatus(builtIn[random.IntN(len(builtIn))].Trace))
 	hidden := []string{"seed: " + secretSeed + ", vary: true", "dir: secret", "dir: secret, seed: " + secretSeed + ", vary: true"}
 	a.write("grading.yaml", settings+"  hidden: {"+hidden[random.IntN(len(hidden))]+"}\n")
 	t.Logf("grading.yaml:\n%s", a.read("grading.yaml"))
 	return a
+}
+
+// withLastStatus returns a trace's input with one more STATUS. An export refuses a hidden copy of a visible case.
+func withLastStatus(trace *cases.Trace) string {
+	lines := strings.Split(strings.TrimSpace(string(trace.Input())), "\n")
+	time, _, _ := strings.Cut(lines[len(lines)-1], " ")
+	return strings.Join(lines, "\n") + "\n" + time + " STATUS\n"
 }
 
 func (a randomAssignment) write(name, text string) {
