@@ -105,6 +105,9 @@ func scoresOf(t *testing.T, isrgrade, class string, flags []string) map[string]f
 	return scores
 }
 
+// unconfined returns the flags for an earlier release, whose sandbox hides a compiler that a wrapper script starts.
+func unconfined(flags []string) []string { return append(slices.Clip(flags), "--confine", "limits") }
+
 // No score of this class has a reason to fall. A release that has one must name it here.
 func TestEvalReleaseLowersNoScoreOfAnOrdinaryProject(t *testing.T) {
 	tier.Eval(t)
@@ -123,7 +126,7 @@ func TestEvalReleaseLowersNoScoreOfAnOrdinaryProject(t *testing.T) {
 				t.Fatalf("graded only %q", slices.Sorted(maps.Keys(now)))
 			}
 			for version, isrgrade := range earlier {
-				for student, before := range scoresOf(t, isrgrade, class, flags) {
+				for student, before := range scoresOf(t, isrgrade, class, unconfined(flags)) {
 					if now[student] < before {
 						t.Errorf("%s: release %s gives %v, and this one %v", student, version, before, now[student])
 					}

@@ -58,9 +58,9 @@ func compareRightPrograms(t *testing.T, class string) {
 		return
 	}
 	for version, isrgrade := range lastTwoReleases(t) {
-		graded := scoresOf(t, isrgrade, class, flags)
+		graded := scoresOf(t, isrgrade, class, unconfined(flags))
 		for _, name := range losers {
-			checked := checkedScore(t, isrgrade, filepath.Join(class, name), flags)
+			checked := checkedScore(t, isrgrade, filepath.Join(class, name), unconfined(flags))
 			t.Logf("%s: in release %s, check gives %v and batch %v", name, version, checked, graded[name])
 		}
 	}
