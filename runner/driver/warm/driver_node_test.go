@@ -46,7 +46,9 @@ func TestIntegrationNodeContextsBehaveLikeFreshProcesses(t *testing.T) {
 		{"formats", `console.log("%s %d", new Set([1]), 2n, {a: [1, {b: new Map([[1, 2]])}]}, new (class A {})(), -0); console.table([[1]])`, 2},
 		{"order", `setTimeout(console.log, 20, 4); Promise.resolve(3).then(console.log); process.nextTick(console.log, 2); console.log(1)`, 2},
 		{"interval", `let n = 0; const timer = setInterval(() => ++n < 3 ? console.log(n) : clearInterval(timer), 1)`, 2},
-		{"unreferenced timer", `setTimeout(console.log, 9e5, "never").unref(); setTimeout(console.log, 100, "end")`, 2},
+		// The timer is set last, so that no late wake-up fires it. If it outlived its run, it would fire in the next.
+		{"unreferenced timer", `setTimeout(() => {
+			console.log("end"); setTimeout(console.log, 500, "never").unref() }, 700)`, 2},
 		{"pending promise", `new Promise(() => {}).then(() => console.log("never"))`, 2},
 		{"exit", `setInterval(() => {}, 1); try { console.log(1); process.exit(259) } finally { console.log("never") }`, 2},
 		{"exit in a handler", lines + `rl.on("line", (line) => { console.log(line); process.exit() }).on("close", () => console.log("never"))`, 2},
