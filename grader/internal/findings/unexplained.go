@@ -43,7 +43,7 @@ func (b builder) withUnexplained(others []Finding) []Finding {
 		return others
 	}
 	f.Example = b.unexplainedExample(len(OfKind(others, Mistake, Behavior)) > 0)
-	// The residual counts only wrong lines, so it would leave out cases like an example that lacks one.
+	// The count in this note leaves out the cases whose output ends early, so it is too low if a line is missing.
 	if b.Remaining != nil && (f.Example == nil || f.Example.Kind != result.DifferenceMissing) {
 		f.details = NoteLabel.of(b.Remaining.Words() + ".")
 	}
