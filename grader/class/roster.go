@@ -28,7 +28,7 @@ func (r *Roster) stored() *folder.Roster {
 
 // ReadRoster reads an .xlsx workbook or a CSV file with a header row, perhaps below a
 // title; cells are separated by commas, semicolons or tabs. The text is UTF-8, or UTF-16
-// with a byte order mark. Errors in it are *RosterError.
+// with a byte order mark. Errors in it are *inputfile.Error.
 func ReadRoster(file string) (*Roster, error) {
 	text, err := inputfile.Read(file, MaxSheetSize)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -73,7 +73,7 @@ func (r *Roster) Join(submissions []Submission) *students.RosterGaps {
 }
 
 // JoinRoster is like [Roster.Join], and adds a note on which columns were read if the roster lacks names or ids. It
-// returns a *RosterError if the roster has no column of ids, or is new and has no header row.
+// returns an *inputfile.Error if the roster has no column of ids, or is new and has no header row.
 func (m *Memory) JoinRoster(r *Roster, submissions []Submission) (*students.RosterGaps, error) {
 	gaps := r.Join(submissions)
 	if err := r.list.CheckHeader(toStored(submissions)); err != nil {

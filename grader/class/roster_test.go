@@ -11,6 +11,7 @@ import (
 	"isrgrade/grader/class/folder"
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
+	"isrgrade/internal/inputfile"
 )
 
 func TestARosterIsReadAsPlatformsAndSpreadsheetsWriteIt(t *testing.T) {
@@ -210,7 +211,7 @@ func TestAnErrorInARosterNamesItsLine(t *testing.T) {
 		{"the same with a comma", "id;name\n1;Ada\n1,23457E+11;Alan\n", 3},
 	} {
 		_, err := parseRoster("roster.csv", []byte(test.text))
-		var wrong *students.RosterError
+		var wrong *inputfile.Error
 		if !errors.As(err, &wrong) || wrong.Line != test.line {
 			t.Errorf("%s: the error is %v; want one in line %d", test.why, err, test.line)
 		}

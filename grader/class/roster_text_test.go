@@ -8,6 +8,7 @@ import (
 	"unicode/utf16"
 
 	"isrgrade/grader/class/students"
+	"isrgrade/internal/inputfile"
 )
 
 const umlautRoster = "id\tname\r\n42\tRené Müller 𝔄\r\n"
@@ -52,7 +53,7 @@ func TestARosterInAnotherEncodingIsOneClearError(t *testing.T) {
 		{"UTF-16 without a mark", utf16Text(binary.LittleEndian, umlautRoster), 1},
 	} {
 		_, err := parseRoster("roster.csv", []byte(test.text))
-		var wrong *students.RosterError
+		var wrong *inputfile.Error
 		if !errors.As(err, &wrong) || wrong.Line != test.line || !strings.Contains(err.Error(), "CSV UTF-8") {
 			t.Errorf("%s: the error is %v; want one in line %d that says how to save the file", test.why, err, test.line)
 		}

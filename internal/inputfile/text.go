@@ -22,21 +22,16 @@ func Decode(text []byte) []byte {
 	return decoded
 }
 
-// A Problem says where and why a file is not text.
-type Problem struct {
-	Line int // counted from 1
-	What string
-}
-
 // Text is like [Decode], but refuses what is then not UTF-8, because a guess of the encoding would silently corrupt
 // names. It also refuses a NUL, which suggests UTF-16 without a byte order mark.
-func Text(content []byte) ([]byte, *Problem) {
+func Text(content []byte) ([]byte, *Error) {
 	text := Decode(content)
 	for at := 0; at < len(text); {
 		r, size := utf8.DecodeRune(text[at:])
 		if r == 0 || r == utf8.RuneError && size == 1 {
 			line := 1 + bytes.Count(text[:at], []byte("\n"))
-			return nil, &Problem{line, fmt.Sprintf("this is not UTF-8 text (it has the byte %#02x)", text[at])}
+			what := fmt.Sprintf("this is not UTF-8 text (it has the byte %#02x)", text[at])
+			return nil, ErrorAt(line, what, "save the file as UTF-8")
 		}
 		at += size
 	}

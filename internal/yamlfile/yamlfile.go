@@ -34,7 +34,7 @@ type File struct {
 func New(name string, text []byte, help string) (File, error) {
 	text, problem := inputfile.Text(text)
 	if problem != nil {
-		return File{}, fmt.Errorf("%s:%d: %s; save the file as UTF-8", name, problem.Line, problem.What)
+		return File{}, problem.In(name)
 	}
 	text = bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n"))
 	if countEntries(text) > maxEntries {

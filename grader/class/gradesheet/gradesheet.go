@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/internal/table"
+	"isrgrade/internal/inputfile"
 	"isrgrade/internal/lists"
 )
 
@@ -54,15 +55,9 @@ type Student struct {
 	parsedName personName // Name, parsed
 }
 
-// Problem describes a mistake in a table and how to correct it.
-type Problem struct {
-	Line         int // the line number, counting from 1
-	What, Remedy string
-}
-
 // FromCSV reads a list from UTF-8 text. It tries each possible separator, and uses the one that yields the most
 // recognized columns, or else the most cells in the first row.
-func FromCSV(text []byte) (*List, *Problem) {
+func FromCSV(text []byte) (*List, *inputfile.Error) {
 	best := reading{known: -1}
 	for _, separator := range table.Separators(text) {
 		r := readWith(text, separator)
@@ -70,8 +65,8 @@ func FromCSV(text []byte) (*List, *Problem) {
 			best = r
 		}
 	}
-	if p := best.problem; p != nil {
-		return nil, &Problem{p.Line, p.What, "use the file as the platform or a spreadsheet wrote it"}
+	if best.problem != nil {
+		return nil, best.problem
 	}
 	list, problem := FromRows(best.rows)
 	if problem == nil {
@@ -84,7 +79,7 @@ func FromCSV(text []byte) (*List, *Problem) {
 type reading struct {
 	separator byte
 	rows      []table.Row
-	problem   *table.Problem
+	problem   *inputfile.Error
 	known     int // the number of recognized columns; 0 after a problem
 	width     int // the number of cells in the first row
 }
@@ -109,9 +104,9 @@ func readWith(text []byte, separator byte) reading {
 }
 
 // FromRows reads a list from rows. Title rows may precede the header.
-func FromRows(rows []table.Row) (*List, *Problem) {
+func FromRows(rows []table.Row) (*List, *inputfile.Error) {
 	if len(rows) == 0 {
-		return nil, &Problem{1, "the file is empty", "start with a header row such as id,name"}
+		return nil, inputfile.ErrorAt(1, "the file is empty", "start with a header row such as id,name")
 	}
 	at, known := findHeader(rows)
 	if known == 0 {
@@ -123,8 +118,9 @@ func FromRows(rows []table.Row) (*List, *Problem) {
 		if list, problem := fromUnknownHeadings(rows); list != nil || problem != nil {
 			return list, problem
 		}
-		return nil, &Problem{rows[0].Line, fmt.Sprintf("no column of %q holds an id", rows[0].Texts()),
-			"a header such as ID, SIS Login ID, Identifier, Username or Email address is needed; if the headers are in another language, download the file again in English"}
+		return nil, inputfile.ErrorAt(rows[0].Line, fmt.Sprintf("no column of %q holds an id", rows[0].Texts()),
+			"a header such as ID, SIS Login ID, Identifier, Username or Email address is needed; "+
+				"if the headers are in another language, download the file again in English")
 	}
 	if problem := l.addRows(); problem != nil {
 		return nil, problem
@@ -134,12 +130,13 @@ func FromRows(rows []table.Row) (*List, *Problem) {
 
 // add indexes a row. It skips a repeated header and rows without an id, such as Canvas's
 // "Points Possible".
-func (l *List) add(row table.Row) *Problem {
+func (l *List) add(row table.Row) *inputfile.Error {
 	if !l.HasID(row) || slices.Equal(row.Texts(), l.Header.Texts()) {
 		return nil
 	}
 	if extra := row.Texts()[min(len(row.Cells), len(l.Header.Cells)):]; strings.Join(extra, "") != "" {
-		return &Problem{row.Line, fmt.Sprintf("the row has %d cells and the header %d", len(row.Cells), len(l.Header.Cells)), "put quotes around a cell that contains the separator"}
+		what := fmt.Sprintf("the row has %d cells and the header %d", len(row.Cells), len(l.Header.Cells))
+		return inputfile.ErrorAt(row.Line, what, "put quotes around a cell that contains the separator")
 	}
 	c := l.columns
 	student := Student{Row: row, Identifier: row.Text(c.identifier), Late: row.Text(c.late)}
@@ -154,10 +151,11 @@ func (l *List) add(row table.Row) *Problem {
 			continue
 		}
 		if table.IsShortened(text) {
-			return &Problem{row.Line, fmt.Sprintf("a spreadsheet shortened the id %q", text), table.KeepIDs}
+			return inputfile.ErrorAt(row.Line, fmt.Sprintf("a spreadsheet shortened the id %q", text), table.KeepIDs)
 		}
 		if before, taken := column.rows[key]; taken {
-			return &Problem{row.Line, fmt.Sprintf("%q also appears on line %d", text, l.Students[before].Row.Line), "each student needs exactly one row"}
+			what := fmt.Sprintf("%q also appears on line %d", text, l.Students[before].Row.Line)
+			return inputfile.ErrorAt(row.Line, what, "each student needs exactly one row")
 		}
 		column.rows[key] = len(l.Students)
 		student.DisplayID = cmp.Or(student.DisplayID, text)

@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"isrgrade/grader/internal/table"
+	"isrgrade/internal/inputfile"
 )
 
 // A list whose headings are all unknown may have no header row at all. Its first student would then be lost.
@@ -15,13 +16,13 @@ import (
 // CheckHeader returns a problem if the list's first row is evidently a student's. A mere word is no evidence, since a
 // heading such as "uniqname" looks like the logins below it. The parser does not call CheckHeader, because a roster
 // that an output folder has stored must still open.
-func (l *List) CheckHeader(class []Author) *Problem {
+func (l *List) CheckHeader(class []Author) *inputfile.Error {
 	hasKnownHeading := len(l.columns.keysTitled("")) < len(l.columns.keys)
 	if hasKnownHeading || l.IsWorksheet() || !l.WithIDColumnOf(class).beginsWithStudent(class) {
 		return nil
 	}
 	what := fmt.Sprintf("the list seems to have no header row, since %q looks like a student", l.Header.Texts())
-	return &Problem{l.Header.Line, what, "start it with a row of headings, and call the column of the ids id"}
+	return inputfile.ErrorAt(l.Header.Line, what, "start it with a row of headings, and call the column of the ids id")
 }
 
 func (l *List) beginsWithStudent(class []Author) bool {

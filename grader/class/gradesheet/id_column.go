@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"isrgrade/grader/internal/table"
+	"isrgrade/internal/inputfile"
 )
 
 // Each school has its own heading for ids, such as NetID. This file finds such a column by its values. A submission
@@ -21,7 +22,7 @@ var (
 
 // fromUnknownHeadings reads a table in which no heading of ids is known. It returns nil and no problem if no column
 // looks like one of ids. [List.WithIDColumnOf] adds the right column if this function takes another.
-func fromUnknownHeadings(rows []table.Row) (*List, *Problem) {
+func fromUnknownHeadings(rows []table.Row) (*List, *inputfile.Error) {
 	width := func(row table.Row) int {
 		return len(slices.DeleteFunc(row.Texts(), func(text string) bool { return text == "" }))
 	}
@@ -103,7 +104,7 @@ func (l *List) WithIDColumnOf(class []Author) *List {
 
 // withIDColumn reads the rows again, with a further column of ids. That column comes last, so that the id of a student
 // without a submission does not depend on the submissions of the others.
-func (l *List) withIDColumn(at int) (*List, *Problem) {
+func (l *List) withIDColumn(at int) (*List, *inputfile.Error) {
 	next := &List{Header: l.Header, Rows: l.Rows, Worksheet: l.Worksheet, columns: l.columns}
 	next.columns.keys = append(slices.Clone(l.columns.keys), keyColumn{index: at, kind: idKey})
 	for i := range next.columns.keys {
@@ -116,7 +117,7 @@ func (l *List) withIDColumn(at int) (*List, *Problem) {
 }
 
 // addRows finds the students in the rows, once the columns are known.
-func (l *List) addRows() *Problem {
+func (l *List) addRows() *inputfile.Error {
 	for _, row := range l.Rows {
 		if problem := l.add(row); problem != nil {
 			return problem

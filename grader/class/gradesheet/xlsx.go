@@ -13,14 +13,16 @@ import (
 	"strings"
 
 	"isrgrade/grader/internal/table"
+	"isrgrade/internal/inputfile"
 )
 
 // FromXLSX reads a list from the first visible sheet of an Excel workbook, which is a zip archive of XML
 // files. It evaluates no formulas and applies no number formats.
-func FromXLSX(content []byte) (*List, *Problem) {
+func FromXLSX(content []byte) (*List, *inputfile.Error) {
 	rows, err := xlsxRows(content)
 	if err != nil {
-		return nil, &Problem{1, fmt.Sprintf("this Excel workbook cannot be read (%v)", err), `save it as "CSV UTF-8"`}
+		what := fmt.Sprintf("this Excel workbook cannot be read (%v)", err)
+		return nil, inputfile.ErrorAt(1, what, `save it as "CSV UTF-8"`)
 	}
 	return FromRows(rows)
 }

@@ -1,8 +1,6 @@
 package students
 
 import (
-	"fmt"
-
 	"isrgrade/grader/class/gradesheet"
 	"isrgrade/internal/inputfile"
 )
@@ -16,38 +14,29 @@ type Roster struct {
 // IsWorksheet reports whether the roster is Moodle's grading worksheet.
 func (r *Roster) IsWorksheet() bool { return r.list.IsWorksheet() }
 
-// RosterError describes a mistake in a roster and how to correct it.
-type RosterError struct {
-	File string
-	Line int // the line number, counted from 1
-	What string
-	Want string // the remedy
-}
-
-func (e *RosterError) Error() string {
-	return fmt.Sprintf("%s:%d: %s; %s", e.File, e.Line, e.What, e.Want)
-}
-
-// ParseRoster reads the content of a roster's file. Errors in it are *RosterError.
+// ParseRoster reads the content of a roster's file. Errors in it are *inputfile.Error.
 func ParseRoster(file string, content []byte) (*Roster, error) {
-	var list *gradesheet.List
-	var problem *gradesheet.Problem
-	switch format := gradesheet.WorkbookFormat(content); format {
-	case "": // not a workbook
-		text, notText := inputfile.Text(content)
-		if notText != nil {
-			return nil, &RosterError{file, notText.Line, notText.What, `save the file as "CSV UTF-8"`}
-		}
-		list, problem = gradesheet.FromCSV(text)
-	case gradesheet.XLSX:
-		list, problem = gradesheet.FromXLSX(content)
-	default:
-		return nil, &RosterError{file, 1, "this is " + format, `save it as "CSV UTF-8" or .xlsx`}
-	}
+	list, problem := parseList(content)
 	if problem != nil {
-		return nil, &RosterError{file, problem.Line, problem.What, problem.Remedy}
+		return nil, problem.In(file)
 	}
 	return &Roster{file, list}, nil
+}
+
+func parseList(content []byte) (*gradesheet.List, *inputfile.Error) {
+	switch format := gradesheet.WorkbookFormat(content); format {
+	case "": // not a workbook
+		text, problem := inputfile.Text(content)
+		if problem != nil {
+			problem.Remedy = `save the file as "CSV UTF-8"`
+			return nil, problem
+		}
+		return gradesheet.FromCSV(text)
+	case gradesheet.XLSX:
+		return gradesheet.FromXLSX(content)
+	default:
+		return nil, inputfile.ErrorAt(1, "this is "+format, `save it as "CSV UTF-8" or .xlsx`)
+	}
 }
 
 // List returns the roster's table.

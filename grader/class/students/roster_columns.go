@@ -4,25 +4,26 @@ import (
 	"fmt"
 	"strings"
 
+	"isrgrade/internal/inputfile"
 	"isrgrade/internal/textfmt"
 )
 
-// CheckHeader returns a *RosterError if the roster's first row is evidently a student's, and otherwise nil.
+// CheckHeader returns an *inputfile.Error if the roster's first row is evidently a student's, and otherwise nil.
 func (r *Roster) CheckHeader(submissions []Student) error {
 	if problem := r.list.CheckHeader(rosterQueries(submissions)); problem != nil {
-		return &RosterError{r.file, problem.Line, problem.What, problem.Remedy}
+		return problem.In(r.file)
 	}
 	return nil
 }
 
 // CheckColumns returns a note on which columns were read, if the roster lacks names or ids, and otherwise "". It takes
-// the number of submissions, and what [Roster.Join] has returned for them. It returns a *RosterError if nothing shows
-// that any column has ids, neither its heading nor its values.
+// the number of submissions, and what [Roster.Join] has returned for them. It returns an *inputfile.Error if nothing
+// shows that any column has ids, neither its heading nor its values.
 func (r *Roster) CheckColumns(submissions int, gaps *RosterGaps) (string, error) {
 	h := r.list.Headings()
 	if h.FoundByValues == len(h.IDs) && len(gaps.Unknown) == submissions {
 		what := fmt.Sprintf("no column of %q has the ids of the submissions", r.list.Header.Texts())
-		return "", &RosterError{r.file, r.list.Header.Line, what, "add a column with the heading id"}
+		return "", inputfile.ErrorAt(r.list.Header.Line, what, "add a column with the heading id").In(r.file)
 	}
 	var lacks []string
 	if h.Names == nil && h.Others != nil && !r.IsWorksheet() {

@@ -9,6 +9,8 @@ package table
 import (
 	"bytes"
 	"strings"
+
+	"isrgrade/internal/inputfile"
 )
 
 // Row is a row of a table.
@@ -45,12 +47,6 @@ func (r Row) Texts() []string {
 	return texts
 }
 
-// Problem is a CSV syntax error.
-type Problem struct {
-	Line int
-	What string
-}
-
 const (
 	// byteOrderMark is what spreadsheets put in front of a text in UTF-8.
 	byteOrderMark = "\xef\xbb\xbf"
@@ -59,7 +55,7 @@ const (
 
 // Rows parses CSV text. Lines may end in LF, CRLF or CR, a quote in a cell is doubled, and
 // empty rows are skipped. After a problem, the rows end with the faulty cell, which has no text.
-func Rows(text []byte, separator byte) ([]Row, *Problem) {
+func Rows(text []byte, separator byte) ([]Row, *inputfile.Error) {
 	at, line := len(text)-len(bytes.TrimPrefix(text, []byte(byteOrderMark))), 1
 	var rows []Row
 	for at < len(text) {
@@ -73,7 +69,8 @@ func Rows(text []byte, separator byte) ([]Row, *Problem) {
 			cell, problem := readCell(text, at, separator)
 			current.Cells = append(current.Cells, cell)
 			if problem != "" {
-				return append(rows, current), &Problem{line, problem}
+				const remedy = "use the file as the platform or a spreadsheet wrote it"
+				return append(rows, current), inputfile.ErrorAt(line, problem, remedy)
 			}
 			line += bytes.Count(text[cell.Start:cell.End], []byte("\n"))
 			at = cell.End
