@@ -1,0 +1,156 @@
+package moodle
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+)
+
+// A Class is an assignment with the students whom the teacher may grade. Suspended students are not among them.
+type Class struct {
+	Assignment
+	Students []Student // in the order of their user ids
+	// IsPartial is set if the teacher sees only some groups, so that the course may have further students.
+	IsPartial bool
+}
+
+// A Student is a participant of an assignment. Under blind marking, the name is "Participant N", and there is no address.
+type Student struct {
+	UserID                    int64 `json:"id"`
+	FullName                  string
+	Email, UserName, IDNumber string // "" if the site hides them from teachers
+	// GroupID is the group in which the student hands in. Students who are in none, or in several, share the group 0.
+	GroupID   int64
+	GroupName string
+	Submitted bool
+
+	// Number is the N of "Participant N" in Moodle's downloads. It is 0 until Moodle has needed one.
+	Number        int64      `json:"-"`
+	Newest        Submission `json:"-"` // the newest attempt, which may be empty; the group's, in a group's assignment
+	Work          Submission `json:"-"` // the newest attempt that has work, or the zero value
+	Extension     time.Time  `json:"-"` // zero for none
+	WorkflowState string     `json:"-"`
+}
+
+// With returns the student with the attempts and the extension of a newer status.
+func (s Student) With(status Status) Student {
+	s.Newest = status.Newest.Submission
+	s.Work = status.Work().Submission
+	s.Extension = status.Extension
+	return s
+}
+
+// Class reads the assignment of a course module and its students. That takes six requests, one more for each 100
+// students whose attempt was reopened, and a few more if the assignment has separate groups.
+func (c *Client) Class(ctx context.Context, module int64) (*Class, error) {
+	a, err := c.Assignment(ctx, module)
+	if err != nil {
+		return nil, err
+	}
+	class := &Class{Assignment: a}
+	for _, step := range []func(context.Context, *Class) error{c.readStudents, c.readFlags, c.readWork} {
+		if err := step(ctx, class); err != nil {
+			return nil, err
+		}
+	}
+	return class, nil
+}
+
+// readStudents lists the participants. A teacher who is limited to some groups must ask for each of them.
+func (c *Client) readStudents(ctx context.Context, class *Class) error {
+	type allowed struct {
+		Groups             []struct{ ID int64 }
+		CanAccessAllGroups bool
+	}
+	groups := []struct{ ID int64 }{{0}} // stands for everybody
+	if class.HasSeparateGroups {
+		reply, err := c.read[allowed](ctx, "core_group_get_activity_allowed_groups", args{"cmid": class.Module})
+		if err != nil {
+			return err
+		}
+		if class.IsPartial = !reply.CanAccessAllGroups; class.IsPartial {
+			groups = reply.Groups
+		}
+	}
+	for _, group := range groups {
+		arguments := args{"assignid": class.ID, "groupid": group.ID, "filter": "", "includeenrolments": 0}
+		students, err := c.read[[]Student](ctx, "mod_assign_list_participants", arguments)
+		if err != nil {
+			return err
+		}
+		class.Students = append(class.Students, students...)
+	}
+	if len(class.Students) == 0 {
+		return ErrNoStudents
+	}
+	slices.SortFunc(class.Students, func(a, b Student) int { return cmp.Compare(a.UserID, b.UserID) })
+	class.Students = slices.CompactFunc(class.Students, func(a, b Student) bool { return a.UserID == b.UserID })
+	return nil
+}
+
+// readFlags adds the participants' numbers, the extensions and the states of the workflow.
+func (c *Client) readFlags(ctx context.Context, class *Class) error {
+	numbers, err := c.list(ctx, "mod_assign_get_user_mappings", class.Assignment)
+	if err != nil {
+		return err
+	}
+	flags, err := c.list(ctx, "mod_assign_get_user_flags", class.Assignment)
+	if err != nil {
+		return err
+	}
+	for _, mapping := range numbers.Mappings {
+		if student := class.Student(mapping.UserID); student != nil {
+			student.Number = mapping.ID
+		}
+	}
+	for _, flag := range flags.UserFlags {
+		if student := class.Student(flag.UserID); student != nil {
+			student.Extension = flag.ExtensionDueDate
+			student.WorkflowState = flag.WorkflowState
+		}
+	}
+	return nil
+}
+
+// Student returns the student with a user id, or nil.
+func (class *Class) Student(user int64) *Student {
+	byID := func(s Student, user int64) int { return cmp.Compare(s.UserID, user) }
+	if at, isFound := slices.BinarySearchFunc(class.Students, user, byID); isFound {
+		return &class.Students[at]
+	}
+	return nil
+}
+
+// readWork adds the submissions. Moodle lists only the newest attempts, so it asks for the status of each student whose
+// work may be in an older one, and of each who has submitted, but has no work in the list.
+func (c *Client) readWork(ctx context.Context, class *Class) error {
+	listed, err := c.list(ctx, "mod_assign_get_submissions", class.Assignment)
+	if err != nil {
+		return err
+	}
+	type owner struct{ user, group int64 }
+	newest := map[owner]Submission{}
+	for _, submission := range listed.Submissions {
+		newest[owner{submission.UserID, submission.GroupID}] = submission
+	}
+	var unclear []int64
+	for i := range class.Students {
+		student := &class.Students[i]
+		student.Newest = newest[owner{user: student.UserID}]
+		if class.TeamSubmission {
+			student.Newest = newest[owner{group: student.GroupID}]
+		}
+		if student.Newest.HasWork() {
+			student.Work = student.Newest
+		} else if student.Newest.Attempt > 0 || student.Submitted {
+			unclear = append(unclear, student.UserID)
+		}
+	}
+	statuses, err := c.Statuses(ctx, class.Assignment, unclear...)
+	for user, status := range statuses {
+		student := class.Student(user)
+		*student = student.With(status)
+	}
+	return err
+}

@@ -1,0 +1,81 @@
+package moodle
+
+import (
+	"cmp"
+	"fmt"
+)
+
+// An Error is a kind of failure. The errors of this package wrap one, for errors.Is.
+type Error string
+
+func (e Error) Error() string { return string(e) }
+
+// These are the kinds of failure.
+const (
+	ErrAddress Error = "this is not the address of an assignment's page, " +
+		"which looks like https://moodle.example.edu" + assignmentPage + "?id=123"
+	ErrLogin             Error = "Moodle does not accept the user name and password"
+	ErrToken             Error = "Moodle does not accept the token, which may have expired"
+	ErrServiceOff        Error = "Moodle's web service is switched off, or closed to this account"
+	ErrNoRights          Error = "this account may not grade the assignment"
+	ErrUnknownAssignment Error = "Moodle has no such assignment"
+	ErrNoStudents        Error = "Moodle lists no student whom this account may grade"
+	ErrFilteredOut       Error = "a filter on Moodle's page of submissions hides students' due dates"
+	ErrNotSaved          Error = "Moodle did not save the grade"
+	ErrFileChanged       Error = "a file is not the one that Moodle has listed"
+	ErrTooLarge          Error = "a file or reply is too large"
+	ErrOtherSite         Error = "Moodle refers to another address, to which the token is not sent"
+	ErrRefused           Error = "Moodle refused the request" // for any other reason
+	// After ErrConnection and ErrBadReply, a write may or may not have taken effect.
+	ErrConnection Error = "cannot reach Moodle"
+	ErrBadReply   Error = "Moodle's reply cannot be used"
+)
+
+// A failure is an error in a reply. The web service's functions put its text into Message, and the scripts for tokens
+// and files into Text.
+type failure struct {
+	ErrorCode, Message string
+	Text               string `json:"error"`
+}
+
+var (
+	// errAccess is what Moodle says both for a function that the service lacks, and for the first use of an expired token.
+	errAccess      = fmt.Errorf("%w", ErrServiceOff)
+	errNoRecord    = fmt.Errorf("%w", ErrRefused) // an id is unknown
+	errNoParameter = fmt.Errorf("%w", ErrRefused)
+)
+
+func (f failure) kind() error {
+	switch f.ErrorCode {
+	case "invalidlogin":
+		return ErrLogin
+	case "invalidtoken", "invalidtimedtoken":
+		return ErrToken
+	case "accessexception":
+		return errAccess
+	case "servicenotavailable", "enablewsdescription", "cannotcreatetoken":
+		return ErrServiceOff
+	case "nopermissions", "nopermission", "requireloginerror", "nopermissiontoviewgrades":
+		return ErrNoRights
+	case "userisfilteredout":
+		return ErrFilteredOut
+	case "invalidrecord", "invalidrecordunknown", "invalidcoursemodule":
+		return errNoRecord
+	case "missingparam":
+		return errNoParameter
+	case "filenotfound":
+		return ErrFileChanged
+	case "upload_error_ini_size", "upload_error_form_size", "fileoversized", "userquotalimit":
+		return ErrTooLarge
+	}
+	return ErrRefused
+}
+
+// failureIn returns the error that a reply reports, or nil. Moodle sends errors with the status 200.
+func (c *Client) failureIn(body []byte) error {
+	var f failure
+	if decode(body, &f) != nil || f.ErrorCode == "" {
+		return nil
+	}
+	return c.errorOf(f.kind(), cmp.Or(f.Message, f.Text)+" ("+f.ErrorCode+")")
+}
