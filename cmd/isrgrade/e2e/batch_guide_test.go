@@ -31,11 +31,12 @@ func commandsOf(text string) iter.Seq[string] {
 }
 
 // runCommand runs a shell command in dir, with isrgrade on PATH, and returns its output.
-func runCommand(t *testing.T, dir, line string) string {
+func runCommand(t *testing.T, dir, line string, variables ...string) string {
 	t.Helper()
 	command := exec.Command("bash", "-c", line)
 	command.Dir = dir
 	command.Env = append(os.Environ(), "PATH="+filepath.Dir(binary)+":"+os.Getenv("PATH"))
+	command.Env = append(command.Env, variables...)
 	out, _ := command.CombinedOutput() // the exit status is checked below
 	if status := command.ProcessState.ExitCode(); !isExpectedStatus(line, status) {
 		t.Errorf("%s ends with status %d\n%s", strings.TrimSpace(line), status, out)

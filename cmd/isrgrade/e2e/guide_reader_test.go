@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/internal/testing/fakemoodle"
 	"isrgrade/runner"
 )
 
@@ -20,6 +21,7 @@ var workedGuides = []string{"instructor.md", "canvas.md", "moodle.md", "gradesco
 type guideReader struct {
 	dir             string
 	course          *exampleCourse    // nil if the page uses no platform
+	moodle          *fakemoodle.Site  // stands for documentedMoodle; nil if the page uses no web service
 	atHeading       map[string]func() // what happens in the class before a section
 	nextVerifyFails bool              // the page shows a difference, so verify must exit with 1
 	commands        int               // how many commands of console blocks were run
@@ -45,7 +47,7 @@ func (r *guideReader) follow(t *testing.T, page string) {
 		}
 		switch language {
 		case "sh":
-			runCommand(t, r.dir, "set -e\n"+body)
+			r.shell(t, "set -e\n"+body)
 		case "yaml":
 			writeFile(t, r.dir, "grading.yaml", textOf(t, r.dir, "grading.yaml")+body)
 		case "console":
@@ -83,17 +85,33 @@ func (r *guideReader) run(t *testing.T, command string) string {
 	verifies := strings.Contains(command, " verify ")
 	if verifies && r.nextVerifyFails {
 		r.nextVerifyFails = false
-		return runCommand(t, r.dir, command+"; test $? = 1")
+		return r.shell(t, command+"; test $? = 1")
 	}
-	printed := runCommand(t, r.dir, command)
+	printed := r.shell(t, command)
 	if verifies && (!strings.Contains(printed, "The sheet agrees") || strings.Contains(printed, "attention")) {
 		t.Errorf("the round leaves something open:\n%s", printed)
 	}
-	if command == "isrgrade init" { // a fixed seed gives the same hidden cases in every run
+	// A fixed seed gives the same hidden cases in every run.
+	if command == "isrgrade init" || strings.HasPrefix(command, "isrgrade init --moodle") {
 		settings := textOf(t, r.dir, "grading.yaml")
 		writeFile(t, r.dir, "grading.yaml", seedOfInit.ReplaceAllString(settings, "seed: 4509357976415500596"))
 	}
 	return progressLine.ReplaceAllString(printed, "")
+}
+
+// documentedMoodle is the site that the documents name.
+const documentedMoodle = "https://moodle.example.edu"
+
+// shell runs commands in the reader's folder. They reach the reader's Moodle, with its token, under the name of
+// documentedMoodle.
+func (r *guideReader) shell(t *testing.T, commands string) string {
+	if r.moodle == nil {
+		return runCommand(t, r.dir, commands)
+	}
+	t.Helper()
+	commands = strings.ReplaceAll(commands, documentedMoodle, r.moodle.URL)
+	printed := runCommand(t, r.dir, commands, "MOODLE_TOKEN="+r.moodle.Token(), "XDG_CONFIG_HOME="+t.TempDir())
+	return strings.ReplaceAll(printed, r.moodle.URL, documentedMoodle)
 }
 
 // showsOutput reports whether shown equals printed, where a line of "..." stands for one or more lines.

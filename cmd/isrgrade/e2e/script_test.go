@@ -16,6 +16,7 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/internal/testing/fakemoodle"
 	"isrgrade/internal/testing/tier"
 )
 
@@ -86,7 +87,7 @@ func runScripts(t *testing.T, advice *follower, dir string) {
 		},
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
 			"run": advice.around(scriptRun), "status": advice.around(scriptStatus), "refused": advice.around(scriptRefused),
-			"contains": scriptContains, "tools": scriptTools,
+			"contains": scriptContains, "tools": scriptTools, "moodle": fakemoodle.ScriptCommand(),
 		},
 	})
 }

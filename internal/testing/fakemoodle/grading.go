@@ -1,0 +1,168 @@
+package fakemoodle
+
+import (
+	"cmp"
+	"maps"
+	"math"
+	"strconv"
+	"time"
+)
+
+const released = "released"
+
+type gradeKey struct{ user, attempt int }
+
+// A grade is the grade and the feedback of one attempt.
+type grade struct {
+	gradeKey
+	feedback
+	id, grader        int
+	created, modified time.Time
+}
+
+// feedback is what the grading form shows and saves.
+type feedback struct {
+	points  string
+	comment string
+	files   Files
+}
+
+func (f feedback) hasText() bool { return f.comment != "" || len(f.files) > 0 }
+
+// A form is a submitted grading form.
+type form struct {
+	feedback
+	grader, attempt int
+	workflow        string
+	applyToAll      bool
+	addAttempt      bool
+	notify          bool
+}
+
+// openForm returns the grading form of a student's attempt as Moodle fills it in; -1 is the newest attempt.
+func (s *Site) openForm(st *student, attempt, grader int) form {
+	if attempt < 0 {
+		attempt = s.newest(s.ownerOf(st)).attempt
+	}
+	return form{
+		feedback:   s.gradeOf(st, attempt).feedback,
+		grader:     grader,
+		attempt:    attempt,
+		workflow:   st.workflow,
+		applyToAll: true,
+		notify:     !s.settings.NoNotifications,
+	}
+}
+
+// gradeOf returns the grade of a student's attempt, and creates an empty one if necessary.
+func (s *Site) gradeOf(st *student, attempt int) *grade {
+	key := gradeKey{st.id, attempt}
+	if s.grades[key] == nil {
+		modified := s.attempt(s.ownerOf(st), attempt).modified
+		s.grades[key] = &grade{gradeKey: key, id: s.newID(), grader: -1, created: s.now(), modified: modified}
+	}
+	return s.grades[key]
+}
+
+// newestGrade returns the grade of a student's newest attempt, or nil.
+func (s *Site) newestGrade(st *student) *grade {
+	return s.grades[gradeKey{st.id, max(0, len(s.submissions[s.ownerOf(st)])-1)}]
+}
+
+// saveForm saves a grading form. With applyToAll, each member gets all of it, also the fields that were not edited.
+func (s *Site) saveForm(st *student, f form) {
+	members := []*student{st}
+	if f.applyToAll {
+		members = s.team(st)
+	}
+	isNewest := f.attempt == s.newest(s.ownerOf(st)).attempt
+	reopen := false
+	for _, member := range members {
+		if s.applyForm(member, f) && isNewest {
+			s.updateGradebook(member, s.gradeOf(member, f.attempt))
+			reopen = reopen || s.reopens(member, f)
+		}
+	}
+	if reopen {
+		s.addAttempt(st)
+	}
+}
+
+// applyForm stores a form for one student, and reports whether there is a grade or new feedback. The feedback is
+// stored even if the grade is locked or overridden.
+func (s *Site) applyForm(st *student, f form) bool {
+	g := s.gradeOf(st, f.attempt)
+	hadGrade := g.points != ""
+	if !st.locked && !st.overridden {
+		g.points, st.workflow = f.points, f.workflow
+	}
+	edited := g.comment != f.comment || !maps.Equal(g.files, f.files)
+	g.comment, g.files = f.comment, maps.Clone(f.files)
+	if f.notify && !s.awaitsRelease(st) {
+		st.notifications++
+	}
+	if !hadGrade && g.points == "" && !edited && !f.addAttempt {
+		return false
+	}
+	g.grader, g.modified = f.grader, s.timeAfter(g.modified)
+	return true
+}
+
+func (s *Site) reopens(st *student, f form) bool {
+	switch s.settings.reopenMethod() {
+	case "manual":
+		return f.addAttempt
+	case "untilpass":
+		return st.gradebook != "" && number(st.gradebook) < s.settings.Pass
+	}
+	return true
+}
+
+func (s *Site) awaitsRelease(st *student) bool { return s.settings.Workflow && st.workflow != released }
+
+func (s *Site) updateGradebook(st *student, g *grade) {
+	if s.blind() || st.locked || st.overridden {
+		return
+	}
+	st.gradebook, st.gradebookTime = g.points, g.modified
+	if s.awaitsRelease(st) {
+		st.gradebook = ""
+	}
+	handedIn := s.attempt(s.ownerOf(st), g.attempt).modified
+	if st.gradebook != "" && s.lateness(st, handedIn) > 0 {
+		st.gradebook = decimal(max(0, number(g.points)-s.settings.Max*s.settings.LatePenalty/100))
+	}
+}
+
+// gradingStatus returns the state of the workflow, or else whether the newest attempt has a grade.
+func (s *Site) gradingStatus(st *student) string {
+	if s.settings.Workflow {
+		return cmp.Or(st.workflow, "notmarked")
+	}
+	if g := s.newestGrade(st); g != nil && g.points != "" {
+		return "graded"
+	}
+	return "notgraded"
+}
+
+// number returns the value of a grade, or -1 if there is none.
+func number(points string) float64 {
+	value, err := strconv.ParseFloat(points, 64)
+	if err != nil {
+		return -1
+	}
+	return value
+}
+
+// decimal returns a grade as text, rounded to the five decimals that Moodle stores.
+func decimal(value float64) string {
+	return strconv.FormatFloat(math.Round(value*1e5)/1e5, 'f', -1, 64)
+}
+
+// normalized returns a typed grade in its shortest form.
+func normalized(points string) string {
+	if points == "" {
+		return ""
+	}
+	return decimal(number(points))
+}

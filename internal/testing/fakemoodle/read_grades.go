@@ -1,0 +1,93 @@
+package fakemoodle
+
+import (
+	"maps"
+	"slices"
+)
+
+// getGrades lists the grade of each student's own newest attempt, so it has none after a reopening.
+func (s *Site) getGrades(args arguments) (any, *failure) {
+	var rows []object
+	for _, st := range s.students {
+		own := s.latest(owner{user: st.id})
+		if own == nil {
+			continue
+		}
+		if g := s.grades[gradeKey{st.id, own.attempt}]; g != nil && int(unix(g.modified)) >= args.int("since") {
+			rows = append(rows, describeGrade(g))
+		}
+	}
+	return s.rowsOfAssignment(args, "grades", rows), nil
+}
+
+func describeGrade(g *grade) object {
+	return object{
+		"id": g.id, "userid": g.user, "attemptnumber": g.attempt, "grader": g.grader,
+		"timecreated": unix(g.created), "timemodified": unix(g.modified), "grade": fixed(number(g.points), 5),
+	}
+}
+
+// gradeItems returns the gradebook of one student, or with the user id 0 that of a group or of all.
+func (s *Site) gradeItems(args arguments) (any, *failure) {
+	students, failed := s.gradebookUsers(args.int("userid"), args.int("groupid"))
+	switch {
+	case args.int("courseid") != CourseID:
+		return nil, errNoAssignment
+	case s.settings.NoRights:
+		return nil, errNoRights
+	case failed != nil:
+		return nil, failed
+	}
+	var users []object
+	for _, st := range students {
+		users = append(users, object{
+			"courseid": CourseID, "courseidnumber": "", "maxdepth": 2, "gradeitems": s.gradeItemsOf(st),
+			"userid": st.id, "userfullname": st.name(), "useridnumber": st.IDNumber,
+		})
+	}
+	return object{"usergrades": users, "warnings": []object{}}, nil
+}
+
+func (s *Site) gradebookUsers(user, group int) ([]*student, *failure) {
+	if s.settings.Section != "" && group != 0 && group != s.groupID(s.settings.Section) {
+		return nil, errNotInGroup
+	}
+	if user == 0 {
+		outside := func(st *student) bool { return group != 0 && !slices.Contains(s.groupsOf(st), group) }
+		return slices.DeleteFunc(s.listed(), outside), nil
+	}
+	st := s.find(user)
+	if st == nil {
+		return nil, errNoUser
+	}
+	if !s.inSight(st) {
+		return nil, errNotInGroup
+	}
+	return []*student{st}, nil
+}
+
+// gradeItemsOf lists the assignment's item between that of another assignment and the course's total.
+func (s *Site) gradeItemsOf(st *student) []object {
+	item := object{
+		"id": 3, "itemname": assignmentName, "itemtype": "mod", "itemmodule": "assign", "itemnumber": 0,
+		"iteminstance": AssignmentID, "cmid": s.settings.Module, "scaleid": nil, "locked": false,
+		"grademin": 0, "grademax": s.settings.Max, "graderaw": nil, "gradeformatted": "-", "gradedategraded": nil,
+		"gradeishidden": false, "gradeislocked": false, "gradeisoverridden": false, "gradeneedsupdate": false,
+		"idnumber": "", "feedback": "", "status": "novalue",
+	}
+	other := maps.Clone(item)
+	maps.Copy(other, object{"id": 2, "itemname": "Essay", "iteminstance": s.settings.Module, "cmid": AssignmentID})
+	maps.Copy(other, object{"grademax": 3, "graderaw": 2, "gradeformatted": "2.00"})
+	total := maps.Clone(item)
+	maps.Copy(total, object{"id": 1, "itemname": nil, "itemtype": "course", "itemmodule": nil, "iteminstance": 1})
+	delete(total, "cmid")
+
+	item["gradeishidden"] = s.settings.HiddenGrades
+	item["gradeislocked"], item["gradeisoverridden"] = st.locked, st.overridden
+	if st.gradebook != "" {
+		item["graderaw"], item["gradeformatted"] = number(st.gradebook), fixed(number(st.gradebook), 2)
+		item["gradedategraded"] = unix(st.gradebookTime)
+		delete(item, "status")
+	}
+	return []object{other, item, total}
+}

@@ -1,0 +1,161 @@
+package fakemoodle
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+)
+
+// getSubmissions lists the newest attempts, also those of suspended students and of other sections.
+func (s *Site) getSubmissions(args arguments) (any, *failure) {
+	var newest []*submission
+	for of := range s.submissions {
+		newest = append(newest, s.latest(of))
+	}
+	slices.SortFunc(newest, func(a, b *submission) int { return cmp.Compare(a.id, b.id) })
+	var rows []object
+	for _, sub := range newest {
+		if !args.selects(sub) {
+			continue
+		}
+		row := s.describeSubmission(sub)
+		row["gradingstatus"] = s.gradingStatus(cmp.Or(s.find(sub.user), &student{}))
+		rows = append(rows, row)
+	}
+	return s.rowsOfAssignment(args, "submissions", rows), nil
+}
+
+func (a arguments) selects(sub *submission) bool {
+	modified := int(unix(sub.modified))
+	inTime := modified >= a.int("since") && modified <= cmp.Or(a.int("before"), modified)
+	return inTime && sub.status == cmp.Or(a["status"], sub.status)
+}
+
+func (s *Site) describeSubmission(sub *submission) object {
+	plugins := []object{
+		{
+			"type": "file", "name": "File submissions",
+			"fileareas": s.describeFiles(submissionArea, sub.id, sub.files, sub.modified),
+		},
+		{"type": "comments", "name": "Submission comments"},
+	}
+	if s.settings.OnlineText {
+		plugins = slices.Insert(plugins, 0, textPlugin("onlinetext", "Online text", "submissions_onlinetext", sub.text))
+	}
+	return object{
+		"id": sub.id, "userid": sub.user, "groupid": sub.group, "attemptnumber": sub.attempt, "status": sub.status,
+		"timecreated": unix(sub.created), "timemodified": unix(sub.modified), "timestarted": nil, "plugins": plugins,
+	}
+}
+
+func textPlugin(kind, name, area, text string) object {
+	return object{
+		"type": kind, "name": name, "fileareas": []object{{"area": area, "files": []object{}}},
+		"editorfields": []object{{"name": kind, "description": name, "text": text, "format": bit(text != "")}},
+	}
+}
+
+func (s *Site) submissionStatus(args arguments) (any, *failure) {
+	st := s.find(args.int("userid"))
+	if st == nil {
+		return nil, errNoUser
+	}
+	if s.settings.NoRights {
+		return nil, errNoRights
+	}
+	reply := object{
+		"lastattempt":    s.lastAttempt(st),
+		"assignmentdata": object{"attachments": object{"intro": []object{}}},
+		"warnings":       []object{},
+	}
+	// Merely asking about a student creates an empty submission.
+	newest := s.newest(s.ownerOf(st))
+	if shown := s.shownFeedback(st); shown != nil {
+		reply["feedback"] = shown
+	}
+	if newest.attempt > 0 {
+		reply["previousattempts"] = s.previousAttempts(st)
+	}
+	return reply, nil
+}
+
+func (s *Site) lastAttempt(st *student) object {
+	status := s.gradingStatus(st)
+	last := object{
+		"submissionsenabled": true, "locked": false, "canedit": false, "caneditowner": true, "cansubmit": false,
+		"submissiongroupmemberswhoneedtosubmit": []int{}, "usergroups": s.groupsOf(st), "timelimit": 0,
+		"blindmarking": s.blind(), "gradingstatus": status, "graded": status == "graded", "extensionduedate": nil,
+	}
+	if st.hasFlags() {
+		last["extensionduedate"] = unix(st.Extension)
+	}
+	if own := s.latest(owner{user: st.id}); own != nil {
+		last["submission"] = s.describeAttempt(own)
+	}
+	if shared := s.latest(s.ownerOf(st)); s.settings.Teams && shared != nil {
+		last["teamsubmission"] = s.describeAttempt(shared)
+	}
+	if s.settings.Teams && st.Group != "" {
+		last["submissiongroup"] = s.groupID(st.Group)
+	}
+	return last
+}
+
+func (s *Site) describeAttempt(sub *submission) object {
+	row := s.describeSubmission(sub)
+	maps.Copy(row, object{"assignment": AssignmentID, "latest": bit(sub == s.latest(sub.owner))})
+	return row
+}
+
+// shownFeedback returns the feedback of the newest attempt, or nil. Before a release, Moodle does not give it even
+// to the teacher.
+func (s *Site) shownFeedback(st *student) object {
+	g := s.newestGrade(st)
+	hasText := g != nil && g.hasText() && !s.awaitsRelease(st)
+	if st.gradebook == "" && !hasText {
+		return nil
+	}
+	shown := object{"gradefordisplay": nil, "gradeddate": nil}
+	if st.gradebook != "" {
+		shown["gradefordisplay"], shown["gradeddate"] = s.displayed(st.gradebook), unix(st.gradebookTime)
+	}
+	if g != nil {
+		shown["grade"], shown["plugins"] = describeGrade(g), s.feedbackPlugins(g)
+		shown["grade"].(object)["assignment"] = AssignmentID
+	}
+	return shown
+}
+
+// previousAttempts lists the earlier attempts, the newest first.
+func (s *Site) previousAttempts(st *student) (list []object) {
+	attempts := s.submissions[s.ownerOf(st)]
+	for _, sub := range slices.Backward(attempts[:len(attempts)-1]) {
+		row := object{"attemptnumber": sub.attempt, "submission": s.describeAttempt(sub)}
+		if g := s.grades[gradeKey{st.id, sub.attempt}]; g != nil {
+			described := describeGrade(g)
+			maps.Copy(described, object{"assignment": AssignmentID, "gradefordisplay": s.displayed(g.points)})
+			row["grade"], row["feedbackplugins"] = described, s.feedbackPlugins(g)
+		}
+		list = append(list, row)
+	}
+	return list
+}
+
+func (s *Site) feedbackPlugins(g *grade) []object {
+	plugins := []object{
+		textPlugin("comments", "Feedback comments", "feedback", g.comment),
+		{"type": "offline", "name": "Offline grading worksheet"},
+	}
+	if s.settings.NoFeedbackFiles {
+		return plugins
+	}
+	areas := s.describeFiles(feedbackArea, g.id, g.files, g.modified)
+	return append(plugins, object{"type": "file", "name": "Feedback files", "fileareas": areas})
+}
+
+func (s *Site) displayed(points string) string {
+	if points == "" {
+		return "-"
+	}
+	return fixed(number(points), 2) + "&nbsp;/&nbsp;" + fixed(s.settings.Max, 2)
+}
