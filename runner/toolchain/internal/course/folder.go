@@ -114,15 +114,11 @@ func courseMaterial(folder string, course Course) []string {
 	})
 }
 
-// checkCopiedEntryPoint returns an error if the course's entry point (the main file) is missing from the copy in w, or is
-// in UTF-16. Otherwise it converts the file to the encoding that the compiler expects.
+// checkCopiedEntryPoint returns an error if the course's entry point (the main file) is missing from the copy in w.
+// Otherwise it converts the file to the encoding that the compiler expects.
 func checkCopiedEntryPoint(w workspace.Dir, r recipe.Recipe) error {
-	head, err := fileinfo.HeadOf(filepath.Join(w.Src, r.Sources[0]))
-	if err != nil {
+	if !fileinfo.IsFile(filepath.Join(w.Src, r.Sources[0])) {
 		return &failure.UsageError{What: "its entry point is in a folder that is not copied, such as .git", Remedy: "put it beside " + ManifestName}
-	}
-	if fileinfo.IsUTF16(head) {
-		return &failure.UsageError{What: "its entry point is text in UTF-16", Remedy: "save it as UTF-8"}
 	}
 	return r.ConvertEncoding(w)
 }

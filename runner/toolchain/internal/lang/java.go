@@ -22,7 +22,7 @@ import (
 // up to Java 17, javac on Windows used the system's code page, so such files compiled there.
 func javaToUTF8(source []byte) []byte {
 	source = bytes.TrimPrefix(source, []byte("\ufeff"))
-	if len(source) > maxJavaSource || utf8.Valid(source) {
+	if len(source) > maxJavaSource || utf8.Valid(source) || fileinfo.IsUTF16(source) {
 		return source
 	}
 	text, _ := charmap.ISO8859_1.NewDecoder().Bytes(source) // every byte is valid

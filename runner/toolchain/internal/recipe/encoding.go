@@ -34,15 +34,14 @@ func UTF16Source(w workspace.Dir, output []byte) string {
 	isMentioned := func(name string) bool { return lang.OfSource(name).Name != "" && bytes.Contains(output, []byte(name)) }
 	for _, file := range fileinfo.FilesBelow(w.Src, fileinfo.Recursive, isMentioned) {
 		// The untrusted build may have left a link that leads out of the copy.
-		if w.CheckPathsStayInside([]string{file}) != nil {
-			continue
-		}
-		if head, _ := fileinfo.HeadOf(file); fileinfo.IsUTF16(head) {
+		if w.CheckPathsStayInside([]string{file}) == nil && encodingProblem(file) == isUTF16 {
 			return filepath.Base(file)
 		}
 	}
 	return ""
 }
+
+const isUTF16 = "is text in UTF-16; save it as UTF-8"
 
 func encodingProblem(file string) string {
 	l := lang.OfSource(file)
@@ -52,7 +51,7 @@ func encodingProblem(file string) string {
 	head, _ := fileinfo.HeadOf(file) // the build reports a file that cannot be read
 	switch {
 	case fileinfo.IsUTF16(head):
-		return "is text in UTF-16; save it as UTF-8"
+		return isUTF16
 	case l.KeepsByteOrderMark && bytes.HasPrefix(head, []byte("\ufeff")):
 		return "begins with a byte order mark, which " + l.Name + " does not skip; save it as UTF-8 without BOM"
 	case l.References.IsShellScript && bytes.Contains(head, []byte("\r\n")):

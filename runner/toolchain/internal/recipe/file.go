@@ -26,9 +26,6 @@ func RecognizeFile(w workspace.Dir, subject, name string) (Recipe, error) {
 	if fileinfo.IsRunnableJar(file) {
 		return Recipe{Language: lang.Jar(), Sources: []string{name}}, nil
 	}
-	if fileinfo.IsUTF16(head) { // a compiler would report each zero byte as an error
-		return Recipe{}, &failure.UsageError{Subject: subject, What: "it is text in UTF-16", Remedy: "save it as UTF-8"}
-	}
 	// In a secondary language, such as Bash or Perl, a shebang takes precedence over the extension.
 	if l, ok := lang.OfFile(name); ok && !(l.Secondary && fileinfo.IsProgram(head)) {
 		r := Recipe{Language: l, Sources: []string{name}}
