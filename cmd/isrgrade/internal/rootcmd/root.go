@@ -47,7 +47,7 @@ func Run(ctx context.Context, c *console.Console, args []string) int {
 	app := New(c)
 	var helpErr error // the callback cannot return an error
 	app.CommandNotFound = func(ctx *cli.Context, name string) { helpErr = helpNotFound(ctx, name) }
-	args, err := joinCaseFiles(joinSplitPaths(args))
+	args, err := joinCaseFiles(args)
 	if err == nil {
 		c.Args = flagsFirst(app, args)
 		err = app.RunContext(ctx, c.Args)

@@ -3,7 +3,6 @@ package rootcmd
 import (
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -19,20 +18,6 @@ import (
 	"isrgrade/reference"
 	"isrgrade/runner/toolchain"
 )
-
-// joinSplitPaths undoes the forgotten quotes around a path with spaces, if the path exists and its first and last word do not.
-func joinSplitPaths(args []string) []string {
-	const firstArg, maxWords = 2, 5
-	exists := func(path string) bool { _, err := os.Lstat(path); return err == nil }
-	for at := firstArg; at < len(args) && args[at] != "--"; at++ {
-		for end := at + 2; end <= min(at+maxWords, len(args)) && !exists(args[at]); end++ {
-			if path := strings.Join(args[at:end], " "); exists(path) && !exists(args[end-1]) {
-				args = slices.Concat(args[:at], []string{path}, args[end:])
-			}
-		}
-	}
-	return args
-}
 
 // joinCaseFiles undoes a wildcard after a flag that takes a folder of cases: "--cases tests/*" means "--cases tests".
 // It returns an error if several cases follow the flag, but not a whole folder.
