@@ -131,3 +131,10 @@ func editionOf(track *cases.Track, stored []cases.Case) int {
 	}
 	return 1
 }
+
+// OfEdition returns the default settings of a track with the cases of an edition.
+func OfEdition(track string, edition int) *Config {
+	cfg, _ := Load("", track) // An unknown track only keeps the edition from being compared.
+	cfg.Suites.Edition = &edition
+	return &cfg
+}

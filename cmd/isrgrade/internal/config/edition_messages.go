@@ -79,6 +79,18 @@ func (c *Config) CheckEditionOfExport(place string) error {
 	return usage.Errorf(text, place, c.Edition(), cases.NewestEdition, c.howToSetEdition(c.Edition()))
 }
 
+// CheckEditionIsChosen returns an error if the settings leave the edition open. It is for an export, named by place,
+// that students already use with an edition that it does not record.
+func (c *Config) CheckEditionIsChosen(place string) error {
+	if !c.IsEditionOpen() {
+		return nil
+	}
+	const text = "%s has a workflow that does not say which edition of the cases it uses; releases up to 1.16.0 used " +
+		"edition 1, 1.17.0 edition 2, and later ones edition 3; name it, so that students keep their points: " +
+		"for edition 3, %s"
+	return usage.Errorf(text, place, c.howToSetEdition(3))
+}
+
 func (c *Config) fileName() string { return textfmt.Visible(filepath.Base(c.file.Name)) }
 
 func (c *Config) describeEdition() string {

@@ -197,14 +197,6 @@ func TestAnUpdateThatWouldKeepOldCasesNamesTheLineForBatch(t *testing.T) {
 	}
 }
 
-func TestWhichEditionAReleaseUsesWithoutSettings(t *testing.T) {
-	for release, want := range map[Release]int{{}: 1, {1, 16}: 1, {1, 17}: 2, {1, 18}: newest, {2, 0}: newest} {
-		if got := DefaultsOf(release, "isr").Edition(); got != want {
-			t.Errorf("release %v: got edition %d, want %d", release, got, want)
-		}
-	}
-}
-
 func TestWhenHandedInEditionsStopAFirstRun(t *testing.T) {
 	folder := func(track string, edition int) *result.FolderSettings {
 		return &result.FolderSettings{Track: track, Digests: OfEdition(track, edition).publicDigests()}

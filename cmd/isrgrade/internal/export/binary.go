@@ -6,12 +6,8 @@ import (
 	"debug/elf"
 	"fmt"
 	"os"
-	"regexp"
 	"runtime/debug"
 	"slices"
-	"strconv"
-
-	"isrgrade/cmd/isrgrade/internal/config"
 )
 
 const (
@@ -60,22 +56,6 @@ func ReadBinary(name string) (binary File, warnings []string, err error) {
 			"an older one cannot run the exported scripts")
 	}
 	return File{Name: BinaryName, Data: data, Mode: 0o755}, warnings, nil
-}
-
-// versionText matches the line that "isrgrade version" prints, which the compiler stores as one constant.
-var versionText = regexp.MustCompile(`isrgrade (\d{1,3})\.(\d{1,3})\.\d`)
-
-// releaseOf returns the release of an executable, or the zero value if it does not tell. The executable is not run,
-// because it may be for another system, or come from a student's repository.
-func releaseOf(executable []byte) (release config.Release) {
-	for _, match := range versionText.FindAllSubmatch(executable, -1) {
-		major, _ := strconv.Atoi(string(match[1])) // each number has at most three digits
-		minor, _ := strconv.Atoi(string(match[2]))
-		if found := (config.Release{Major: major, Minor: minor}); found.Compare(release) > 0 {
-			release = found
-		}
-	}
-	return release
 }
 
 func checkBuild(info *debug.BuildInfo) error {

@@ -84,7 +84,7 @@ func (d Destination) SettingsName() string {
 }
 
 // Settings returns the settings with which the destination grades, or nil if they are not known. If its settings file
-// is lost, they have only the track and the edition. A workflow that never had one has the defaults of its executable.
+// is lost, they have only the track and the edition.
 func (d Destination) Settings() *config.Config {
 	text, exists := d.read(d.SettingsName())
 	if settings := config.LoadExported(text); exists && settings != nil {
@@ -93,22 +93,13 @@ func (d Destination) Settings() *config.Config {
 	if recorded := d.record.Cases; recorded.Edition != 0 {
 		return config.OfEdition(recorded.Track, recorded.Edition)
 	}
-	if _, isLost := d.record.Files[d.SettingsName()]; isLost || exists {
-		return nil
-	}
-	if release, found := d.workflowRelease(); found {
-		return config.DefaultsOf(release, d.record.Flags["github"]["track"])
-	}
 	return nil
 }
 
-// workflowRelease returns the release of the executable that a workflow in the destination runs, if there is one.
-func (d Destination) workflowRelease() (release config.Release, found bool) {
-	if _, exists := d.read(Kind("github").signature()); !exists || !d.Kind.sharesFolder() {
-		return config.Release{}, false
-	}
-	executable, _ := d.read(BinaryName)
-	return releaseOf(executable), executable != nil
+// HasWorkflow reports whether the destination has a workflow of "export github", which uses the same settings file.
+func (d Destination) HasWorkflow() bool {
+	_, exists := d.read(Kind("github").signature())
+	return exists && d.Kind.sharesFolder()
 }
 
 // LastSettings returns the settings of the earlier export that do not have their default values. It reports false if the

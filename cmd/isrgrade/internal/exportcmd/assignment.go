@@ -59,6 +59,9 @@ func readSettings(ctx *cli.Context, d export.Destination, exported *config.Confi
 	if err = cmp.Or(err, checkTrusted(cfg), checkNoFileAbove(ctx, cfg, d.Path)); err != nil {
 		return cfg, err
 	}
+	if exported == nil && d.HasWorkflow() {
+		return cfg, cfg.CheckEditionIsChosen(textfmt.Visible(d.Path))
+	}
 	if ctx.Bool("update") {
 		err = cfg.CheckUpdate(exported, textfmt.Visible(d.Path))
 	}
