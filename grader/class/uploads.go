@@ -147,17 +147,10 @@ func (e Submission) recordGradedUpload(r *assessment.Assessment) {
 // identical submissions share it.
 func (e Submission) addUploadNamesToDoubts(r *assessment.Assessment) {
 	for i, doubt := range r.Doubts {
-		isOwn := func(file File) bool { return file.Item == doubt.Program }
-		switch {
-		case doubt.Upload > 0 && doubt.Upload <= len(e.Files):
-			doubt.Program = e.Files[doubt.Upload-1].Item
-			doubt.Text += ": " + doubt.Program
-		// Release 1.2.0 stored the upload's name instead of its number. This name is from another student's identical
-		// submission, so drop it.
-		case doubt.Kind == result.DoubtAttempt && !slices.ContainsFunc(e.Files, isOwn):
-			doubt = result.Doubt{Kind: doubt.Kind, Text: "an earlier attempt has another program"}
+		if doubt.Upload > 0 && doubt.Upload <= len(e.Files) {
+			r.Doubts[i].Program = e.Files[doubt.Upload-1].Item
+			r.Doubts[i].Text += ": " + r.Doubts[i].Program
 		}
-		r.Doubts[i] = doubt
 	}
 }
 

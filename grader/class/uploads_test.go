@@ -62,8 +62,6 @@ func TestWhichUploadADoubtNames(t *testing.T) {
 	}{
 		{"the number of an upload", result.Doubt{Upload: 2}, "second"},
 		{"a twin has more uploads", result.Doubt{Upload: 3}, ""},
-		{"the name of an upload", result.Doubt{Kind: result.DoubtAttempt, Program: "first"}, "first"},
-		{"the name of a twin's upload", result.Doubt{Kind: result.DoubtAttempt, Program: "ben"}, ""},
 		{"a program inside an upload", result.Doubt{Kind: result.DoubtChoice, Program: "a.c"}, "a.c"},
 	} {
 		t.Run(test.name, func(t *testing.T) {

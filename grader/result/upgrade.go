@@ -42,16 +42,37 @@ func (d Document) Upgrade() (Result, error) {
 	}
 	// Releases up to 1.18.0 stored the lines that assign a wrong variable. No report showed them.
 	r.Locations = slices.DeleteFunc(r.Locations, func(l Location) bool { return l.Evidence == "state" })
+	r.ChoiceDoubts = r.upgradedDoubts()
 	return r, nil
+}
+
+func (r Result) upgradedDoubts() []Doubt {
+	doubts := slices.Clone(r.ChoiceDoubts)
+	// Releases up to 1.13.0 doubted a submission of just one executable, although there was nothing else to choose.
+	if r.predates(14) && r.Language == "executable" && len(doubts) == 1 && doubts[0].Kind == DoubtUnused {
+		return nil
+	}
+	for i, doubt := range doubts {
+		// Release 1.2.0 stored the upload's name instead of its number. The name may be from another student's
+		// identical submission.
+		if doubt.Kind == DoubtAttempt && doubt.Upload == 0 && doubt.Program != "" {
+			doubts[i] = Doubt{Kind: DoubtAttempt, Text: "an earlier attempt has another program"}
+		}
+	}
+	return doubts
+}
+
+// predates reports whether the result is of a release 1.x whose second number is below minor.
+func (r Result) predates(minor int) bool {
+	var found int
+	_, err := fmt.Sscanf(r.Grader, "1.%d", &found)
+	return err == nil && found < minor
 }
 
 // PredatesScoreIfFixed reports whether the result is of a release before 1.14.0, and has a failed case whose output
 // that release did not score again. No conversion can supply that score, because it takes the program.
 func (r Result) PredatesScoreIfFixed() bool {
-	var major, minor int
-	_, err := fmt.Sscanf(r.Grader, "%d.%d", &major, &minor)
-	isOld := err == nil && major == 1 && minor < 14
-	return isOld && (r.Verdict == WrongAnswer || r.Verdict == RunTimeError)
+	return r.predates(14) && (r.Verdict == WrongAnswer || r.Verdict == RunTimeError)
 }
 
 func (d Document) parseHints() (hints HintList) {

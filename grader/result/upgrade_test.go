@@ -69,3 +69,33 @@ func TestAResultWithTheKeysOfRemovedAnalysesOpens(t *testing.T) {
 		t.Errorf("got %v, want %v", got, want)
 	}
 }
+
+func TestTheDoubtsOfOldResults(t *testing.T) {
+	unused := Doubt{Kind: DoubtUnused}
+	named := Doubt{Kind: DoubtAttempt, Program: "ben", Text: "an earlier attempt has another program: ben"}
+	unnamed := Doubt{Kind: DoubtAttempt, Text: "an earlier attempt has another program"}
+	numbered := Doubt{Kind: DoubtAttempt, Upload: 1, Program: "ada"}
+	for _, test := range []struct {
+		name, release, language string
+		stored, want            []Doubt
+	}{
+		{"a lone executable", "1.13.0", "executable", []Doubt{unused}, nil},
+		{"an executable of a later release", "1.14.0", "executable", []Doubt{unused}, []Doubt{unused}},
+		{"an executable of the next major release", "2.1.0", "executable", []Doubt{unused}, []Doubt{unused}},
+		{"an executable beside a source", "1.13.0", "executable", []Doubt{unused, unused}, []Doubt{unused, unused}},
+		{"an executable with another doubt", "1.13.0", "executable", []Doubt{numbered}, []Doubt{numbered}},
+		{"an unused source", "1.13.0", "C", []Doubt{unused}, []Doubt{unused}},
+		{"the name of an upload that may be a twin's", "1.2.0", "C", []Doubt{named}, []Doubt{unnamed}},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			var stored Document
+			stored.Schema = Schema
+			stored.Grader = test.release
+			stored.Language = test.language
+			stored.ChoiceDoubts = test.stored
+			if got, err := stored.Upgrade(); err != nil || !reflect.DeepEqual(got.ChoiceDoubts, test.want) {
+				t.Errorf("got %+v, %v; want %+v", got.ChoiceDoubts, err, test.want)
+			}
+		})
+	}
+}

@@ -14,10 +14,10 @@ import (
 type adasRecord struct {
 	// These fields describe the result.
 	noResult, noPath, zeroScore, graderFails bool
-	pointsSet, flaky, prebuilt               bool
+	pointsSet, flaky                         bool
 	deducted                                 bool // The program had earned 90 points.
-	language                                 string
-	doubts                                   []result.Doubt
+
+	doubts []result.Doubt
 
 	// These fields describe the row in the platform's sheet.
 	newer, undated, rowAccepted, handedIn, reopened bool
@@ -62,7 +62,7 @@ func (a adasRecord) summary() *Summary {
 	}
 	s := &Summary{
 		ID: "ada", Program: "ada.c", Score: 80 * point, MaxScore: 100 * point,
-		PointsSet: a.pointsSet, Flaky: a.flaky, Prebuilt: a.prebuilt, Language: a.language, Doubts: a.doubts,
+		PointsSet: a.pointsSet, Flaky: a.flaky, Doubts: a.doubts,
 	}
 	if a.noPath {
 		s.Program = ""

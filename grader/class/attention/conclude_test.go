@@ -66,19 +66,6 @@ func TestWhatHoldsAScore(t *testing.T) {
 		},
 		{"an unused source", adasRecord{doubts: []result.Doubt{unused}}, "doubt"},
 		{"an unused source and set points", adasRecord{doubts: []result.Doubt{unused}, pointsSet: true}, "doubt"},
-		{"a lone executable in an old folder", adasRecord{language: "executable", doubts: []result.Doubt{unused}}, ""},
-		{
-			"an executable beside a source",
-			adasRecord{language: "executable", doubts: []result.Doubt{unused}, prebuilt: true}, "doubt",
-		},
-		{
-			"an executable beside a source in an old folder",
-			adasRecord{language: "executable", doubts: []result.Doubt{unused, unused}}, "doubt",
-		},
-		{
-			"an executable with a doubt that is not about unused files",
-			adasRecord{language: "executable", doubts: []result.Doubt{{}}}, "doubt",
-		},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			var got Kind

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"isrgrade/grader/class/decision"
-	"isrgrade/grader/result"
 	"isrgrade/internal/lists"
 )
 
@@ -78,13 +77,4 @@ func isRolledBack(r StudentRecord) bool {
 	return slices.ContainsFunc(r.Entries, func(e decision.Entry) bool {
 		return e.Kind == decision.KindRollback && !e.IsReverted
 	})
-}
-
-// hasUnclearProgram leaves out the doubt that releases up to 1.13.0 stored for a submission of just one executable.
-func hasUnclearProgram(r StudentRecord) bool {
-	s := r.program()
-	doubts := slices.DeleteFunc(slices.Clone(s.Doubts), isAboutOverride)
-	isOfOldRelease := s.Language == "executable" && !s.Prebuilt
-	isLoneExecutable := isOfOldRelease && len(doubts) == 1 && doubts[0].Kind == result.DoubtUnused
-	return !isLoneExecutable && unlessDecided(r)
 }

@@ -72,7 +72,7 @@ func TestWhichCopiedResultsCountAsDecided(t *testing.T) {
 		a := assessment.Assessment{Reviewed: test.isReviewed, PointsSet: test.isSet, Program: "a.c"}
 		a.Doubts = []result.Doubt{{Kind: test.doubt}}
 		s := Summarize(a)
-		if s.IsDecided != test.want || hasUnclearProgram(StudentRecord{Result: &s}) == test.want {
+		if s.IsDecided != test.want || unlessDecided(StudentRecord{Result: &s}) == test.want {
 			t.Errorf("%s: is decided: %t", test.name, s.IsDecided)
 		}
 		if !unlessDecided(StudentRecord{Result: &s, Decision: new(decision.Decision)}) {

@@ -136,7 +136,7 @@ func resultTopics() []topic {
 			title: "programs that show no work"},
 		{kind: "hidden-cases", ask: askHiddenGap,
 			title: "programs that score differently on the hidden cases than on the visible ones"},
-		{kind: "doubt", ask: askDoubts, holds: hasUnclearProgram,
+		{kind: "doubt", ask: askDoubts, holds: unlessDecided,
 			title: "doubts about which file counts"},
 		{kind: "default-group", ask: askDefaultGroup,
 			title: "submissions of Moodle's default group"},

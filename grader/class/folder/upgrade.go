@@ -90,6 +90,12 @@ func (f storedFacts) upgraded() decision.Store {
 	for _, file := range f.Filled {
 		store.Sheets = withFilledFile(store.Sheets, file)
 	}
+	store.Rows = slices.Clone(store.Rows)
+	for i, row := range store.Rows {
+		if row.Base == nil && row.Grade != nil { // releases up to 1.7.0 stored only the grade
+			store.Rows[i].Base = uploaded.Base{*row.Grade}
+		}
+	}
 	store.SheetEntries = slices.Clone(store.SheetEntries)
 	for i, entry := range store.SheetEntries {
 		if entry.Message == (decision.Message{}) { // releases up to 1.13.0 stored only the whole line

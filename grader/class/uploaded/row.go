@@ -160,9 +160,6 @@ func (rows Rows) Updater() func(Row) Row {
 	find := rows.finder()
 	return func(row Row) Row {
 		old := find(row)
-		if old.Base == nil && old.Grade != nil { // releases up to 1.7.0 stored only the grade, and no [Base]
-			old.Base = Base{*old.Grade}
-		}
 		old = old.inColumn(row.Column)
 		row.Column = old.Column
 		if old.OtherColumns != nil {
