@@ -60,7 +60,7 @@ func TestSourceDigestIgnoresFileNames(t *testing.T) {
 func TestSourceDigestsCoverTheSameExtensionsAsStoredOnes(t *testing.T) {
 	sum := func(text string) string { return fmt.Sprintf("%x", sha256.Sum256([]byte(text))) }
 	for extensions, want := range map[string]string{
-		".c .h .cc .cpp .cxx .hpp .cs .go .java .js .kt .mjs .rs .swift .ts .H": sum(sum("a#bd")),
+		".c .h .cc .cpp .cxx .hpp .cs .go .java .js .kt .mjs .rs .ts .H": sum(sum("a#bd")),
 		".pl .py .rb .sh":                   sum(sum("ad")),
 		".bash .cjs .lua .php .hh .pm .txt": "",
 	} {

@@ -5,7 +5,6 @@ import (
 	"io"
 	"io/fs"
 	"path/filepath"
-	"slices"
 	"strings"
 
 	"isrgrade/grader/internal/intake"
@@ -34,7 +33,7 @@ func readSource(source *result.Source, part intake.Part) {
 		switch {
 		case err != nil:
 			return nil
-		case path != root && entry.IsDir() && isThirdParty(entry.Name()):
+		case path != root && entry.IsDir() && osfile.IsToolFolder(entry.Name()):
 			return fs.SkipDir
 		case !entry.Type().IsRegular() || path != root && !isSourceFile(entry.Name()):
 			return nil
@@ -61,11 +60,6 @@ func readSource(source *result.Source, part intake.Part) {
 	})
 }
 
-// isThirdParty reports whether a folder holds generated or third-party code.
-func isThirdParty(folder string) bool {
-	return strings.HasPrefix(folder, ".") || slices.Contains([]string{"node_modules", "vendor", "target", "venv", "obj", "__MACOSX"}, folder)
-}
-
 func isSourceFile(name string) bool {
 	_, known := commentsOf(name)
 	return !strings.HasPrefix(name, ".") && (known || strings.EqualFold(name, "Makefile"))
@@ -82,12 +76,6 @@ func readStart(path string, size int) ([]byte, error) {
 
 // commentsOf returns the comment syntax of a file. It reports false if the file is not source code.
 func commentsOf(file string) (scan.Comments, bool) {
-	extension := strings.ToLower(filepath.Ext(file))
-	// isrgrade cannot run Swift, so the toolchain has no comment syntax for it. The digests in existing output folders include
-	// Swift files, however, so treat them like C.
-	if extension == ".swift" {
-		extension = ".c"
-	}
-	comments, ok := toolchain.CommentsOf(extension)
+	comments, ok := toolchain.CommentsOf(strings.ToLower(filepath.Ext(file)))
 	return scan.Comments(comments), ok
 }

@@ -55,7 +55,7 @@ func ownFiles(folder string) (names []string) {
 		case len(names) == maxNames:
 			return fs.SkipAll
 		case entry.IsDir() && (strings.Count(name, "/") == maxDepth || strings.HasPrefix(entry.Name(), ".")),
-			entry.Name() == "node_modules", entry.Name() == "site-packages":
+			entry.IsDir() && osfile.IsDependencyFolder(entry.Name()):
 			return fs.SkipDir
 		}
 		names = append(names, name)

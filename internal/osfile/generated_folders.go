@@ -99,3 +99,15 @@ func isPythonFolder(base string) bool {
 func IsOptionalFolder(base string) bool {
 	return slices.Contains([]string{"node_modules", "build", "dist", "out", "obj", "target", "venv", "env"}, base) || strings.HasPrefix(base, "cmake-build-")
 }
+
+// IsDependencyFolder reports whether a folder with this name holds libraries that the program's author did not write.
+func IsDependencyFolder(base string) bool {
+	return slices.Contains([]string{"node_modules", "site-packages", "vendor"}, base)
+}
+
+// IsToolFolder reports whether a folder with this name holds settings, libraries or build products, so that a list of a
+// program's sources leaves it out.
+func IsToolFolder(base string) bool {
+	products := []string{"target", "obj", "venv", "__pycache__", "__MACOSX"}
+	return strings.HasPrefix(base, ".") || IsDependencyFolder(base) || slices.Contains(products, base)
+}

@@ -42,7 +42,7 @@ func (p Prepared) EditableSources() (*sourceedit.Syntax, []string) {
 	// left out only if its name agrees. A folder that cannot be read has nothing to edit.
 	used, _ := p.UsedSources()
 	_ = fs.WalkDir(os.DirFS(p.Folder), ".", func(name string, _ fs.DirEntry, _ error) error {
-		if base := path.Base(name); base == "node_modules" || base == "vendor" {
+		if osfile.IsDependencyFolder(path.Base(name)) {
 			return fs.SkipDir
 		}
 		_, isUsed := used[name]

@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/internal/intake/archive"
+	"isrgrade/internal/osfile"
 	"isrgrade/runner/toolchain"
 )
 
@@ -27,7 +28,7 @@ func (u *unpacker) cleanCopy(part Part) (archives, txtSources []string, err erro
 	err = filepath.WalkDir(part.Path, func(file string, entry fs.DirEntry, err error) error {
 		name := filepath.ToSlash(strings.TrimPrefix(file, part.Path+string(filepath.Separator)))
 		writtenByStudent := !slices.ContainsFunc(strings.Split(name, "/"), func(element string) bool {
-			return strings.HasPrefix(element, ".") || element == "node_modules" || element == "vendor"
+			return strings.HasPrefix(element, ".") || osfile.IsDependencyFolder(element)
 		})
 		switch {
 		case err != nil || entry.IsDir():

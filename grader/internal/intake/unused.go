@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/result"
+	"isrgrade/internal/osfile"
 	"isrgrade/runner/source/portability"
 	"isrgrade/runner/toolchain"
 )
@@ -68,7 +69,9 @@ func (p Part) filesWhere(match func(file string) bool) []string {
 			return fs.SkipAll
 		}
 		relative, _ := filepath.Rel(p.Path, file)
-		if entry.IsDir() && relative != "." && (inOptionalFolder(entry.Name()) || entry.Name()[0] == '.' || slices.Contains([]string{"vendor", "gradle"}, entry.Name())) {
+		base := entry.Name()
+		isSkipped := osfile.IsOptionalFolder(base) || osfile.IsToolFolder(base) || base == "gradle"
+		if entry.IsDir() && relative != "." && isSkipped {
 			return fs.SkipDir
 		}
 		if relative == "." {

@@ -17,6 +17,8 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+
+	"isrgrade/internal/osfile"
 )
 
 // These limits bound the work that a hostile program can cause through its output or its files.
@@ -137,7 +139,7 @@ func ReadLines(folder, name string) []string {
 		var err error
 		file = filepath.Join(file, element)
 		if info, err = os.Lstat(file); err != nil || info.Mode()&fs.ModeSymlink != 0 ||
-			slices.Contains([]string{"node_modules", "site-packages", "vendor"}, element) {
+			osfile.IsDependencyFolder(element) {
 			return nil
 		}
 	}

@@ -11,6 +11,7 @@ import (
 
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
+	"isrgrade/internal/osfile"
 	"isrgrade/runner"
 	"isrgrade/runner/source/sourceline"
 )
@@ -49,8 +50,8 @@ func (s source) exitAdvice(*trial.Run) string {
 // contains reports whether a source with one of the extensions matches a pattern.
 func (s source) contains(pattern *regexp.Regexp, extensions ...string) bool {
 	found := false
-	_ = fs.WalkDir(os.DirFS(s.folder), ".", func(name string, _ fs.DirEntry, _ error) error {
-		if path.Base(name) == "node_modules" {
+	_ = fs.WalkDir(os.DirFS(s.folder), ".", func(name string, entry fs.DirEntry, err error) error {
+		if err != nil || entry.IsDir() && osfile.IsDependencyFolder(entry.Name()) {
 			return fs.SkipDir
 		}
 		found = found || slices.Contains(extensions, path.Ext(name)) && pattern.MatchString(strings.Join(sourceline.ReadLines(s.folder, name), ""))

@@ -110,7 +110,7 @@ func FilesBelow(folder string, recursive bool, wanted func(name string) bool) []
 		if visited++; err != nil || visited == 1 { // the first visit is folder itself
 			return nil
 		}
-		hidden := isHiddenFromBuilds(entry.Name())
+		hidden := IsHiddenFromBuilds(entry.Name())
 		switch {
 		case visited > MaxEntries:
 			return fs.SkipAll
@@ -124,7 +124,9 @@ func FilesBelow(folder string, recursive bool, wanted func(name string) bool) []
 	return files
 }
 
-func isHiddenFromBuilds(folder string) bool {
+// IsHiddenFromBuilds reports whether the search for a program's files skips a name. It does not skip every folder of
+// dependencies, because a program may include a header or load a module from one such as vendor.
+func IsHiddenFromBuilds(folder string) bool {
 	return strings.HasPrefix(folder, ".") || folder == "node_modules"
 }
 

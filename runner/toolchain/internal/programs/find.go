@@ -170,7 +170,7 @@ func (s *programSearch) visit(file string, entry fs.DirEntry, err error) error {
 func (s *programSearch) isLibrary(name string) bool {
 	exists := func(name string) bool { return fileinfo.IsFile(filepath.Join(s.root, name)) }
 	base := path.Base(name)
-	if base[0] == '.' || slices.Contains([]string{"node_modules", "vendor", "site-packages"}, base) || osfile.TreeOnDisk(s.root).IsGenerated(name) {
+	if base[0] == '.' || osfile.IsDependencyFolder(base) || osfile.TreeOnDisk(s.root).IsGenerated(name) {
 		return true
 	}
 	// Recognize a package from "pip install --target" by the .dist-info folder beside it.

@@ -29,7 +29,7 @@ func Sources(folder, languageName string, preferred []string) []string {
 		if err != nil || name == "." {
 			return nil // skip unreadable entries
 		}
-		if entry.IsDir() && isToolFolder(entry.Name()) {
+		if entry.IsDir() && osfile.IsToolFolder(entry.Name()) {
 			return fs.SkipDir
 		}
 		l, isSource := lang.OfFile(name)
@@ -71,11 +71,6 @@ func (p Program) Paths(folder string) []string {
 		paths = append(paths, refs.Referenced(source, folder).Paths...)
 	}
 	return fileinfo.MinimalPaths(paths)
-}
-
-// isToolFolder reports whether a folder holds settings, libraries or build products.
-func isToolFolder(name string) bool {
-	return strings.HasPrefix(name, ".") || slices.Contains([]string{"node_modules", "vendor", "venv", "target", "__pycache__"}, name)
 }
 
 // sourcePenalties returns the reasons why a file is unlikely to be the main file, the strongest first, for

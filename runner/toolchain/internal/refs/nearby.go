@@ -5,7 +5,6 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
-	"strings"
 
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
@@ -53,7 +52,7 @@ func sourcesBelow(root string, l lang.Language) []string {
 		for _, entry := range entries {
 			name := entry.Name()
 			switch {
-			case strings.HasPrefix(name, ".") || name == "node_modules":
+			case fileinfo.IsHiddenFromBuilds(name):
 			case entry.IsDir() && recursive:
 				queue = append(queue, filepath.Join(queue[0], name))
 			case entry.Type().IsRegular() && canLoad(l, name):
