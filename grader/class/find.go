@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/mirror"
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/internal/intake/archive"
 	"isrgrade/internal/osfile"
@@ -27,6 +28,7 @@ type Listing struct {
 	// OneFolder reports whether the only submission is an ordinary folder. The user may have meant the
 	// items inside that folder to be the submissions.
 	OneFolder bool
+	Mirror    *mirror.Index // nil unless the folder is the mirror of a Moodle assignment
 
 	remove func()
 }
@@ -46,6 +48,9 @@ func (c Listing) Remove() {
 func Find(dir string, except []string) (Listing, error) {
 	if folder.IsOutput(dir) || folder.HasStateAndReports(dir) {
 		return Listing{}, fmt.Errorf("%s is the output folder of a run; give the folder with the submissions, or move them out if they are in it", dir)
+	}
+	if mirror.Exists(dir) {
+		return findInMirror(dir)
 	}
 	var excluded, outputs []string
 	for _, path := range except {

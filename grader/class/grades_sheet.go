@@ -9,6 +9,7 @@ import (
 	"isrgrade/grader/class/gradebook"
 	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/report"
+	"isrgrade/internal/osfile"
 	"isrgrade/internal/suggest"
 	"isrgrade/internal/textfmt"
 )
@@ -43,6 +44,9 @@ func (b Grades) HowToEnd(hold attention.Hold) []attention.Choice {
 	case hold.Folder() != "":
 		batch.Text = "to grade it:"
 		batch.Command = suggest.Command("batch %s", b.batchArgs(hold.Folder()))
+	case hold.AwaitsDownload() && b.run.IsFromMoodle:
+		batch.Text = "to grade it:"
+		batch.Command = suggest.Command("batch -o %s", b.out)
 	case hold.AwaitsDownload() && b.out != "" && b.run.Folder != "":
 		download := shortPath(b.run.Folder)
 		batch.Text = "to grade it, save the new download in place of " + download + ", and run:"
@@ -55,6 +59,9 @@ func (b Grades) HowToEnd(hold attention.Hold) []attention.Choice {
 
 // batchArgs returns the arguments with which batch grades the given submissions into the output folder.
 func (b Grades) batchArgs(submissions string) (args []string) {
+	if osfile.SameFile(submissions, MirrorOf(b.out)) {
+		return []string{"-o", b.out}
+	}
 	if b.newerRoster != "" {
 		args = append(args, "--roster", b.newerRoster)
 	}

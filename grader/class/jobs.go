@@ -157,5 +157,6 @@ func (b *batch) downloadTime(submission Submission) time.Time {
 
 // isSelected reports whether the user asked to grade a submission. An empty Plan.Only selects all.
 func (b *batch) isSelected(id string) bool {
-	return len(b.session.plan.Only) == 0 || slices.Contains(b.session.plan.Only, id)
+	plan := b.session.plan
+	return (len(plan.Only) == 0 || slices.Contains(plan.Only, id)) && !slices.Contains(plan.inOtherSections, id)
 }

@@ -159,7 +159,7 @@ func (m *Memory) RestoreNames(submissions []Submission) *students.RosterGaps {
 			submission.Name = cmp.Or(submission.Name, person.Name)
 			return true
 		}
-		return person.Note == TextAlone // drop students who only typed text; TellTyped adds them again
+		return person.Note == students.TextAlone // drop students who only typed text; TellTyped adds them again
 	})
 	return &gaps
 }

@@ -38,6 +38,11 @@ func (b *batch) checkUnselectedResults() error {
 	if count == 0 {
 		return nil
 	}
+	if len(s.plan.Only) == 0 {
+		const problem = "%s holds results of students whom Moodle does not show you (%d), with other settings (%s)"
+		return refusal.New("keep those settings, or let somebody who sees all groups run batch",
+			problem, s.plan.Out, count, strings.Join(changed, ", "))
+	}
 	const problem = "%s holds results of other submissions that were graded with other settings " +
 		"(%d; what differs: %s), and --only would drop them from the reports"
 	return refusal.New("omit --only", problem, s.plan.Out, count, strings.Join(changed, ", "))

@@ -16,6 +16,9 @@ func load(w *folder.Writer, plan Plan) (*update, error) {
 		return nil, refusal.New("give each shard an output folder of its own",
 			"%s holds shard %s, and this is shard %s", plan.Out, state.Run.Shard, plan.Shard)
 	}
+	if err := state.Run.CheckMoodle(plan.Out, plan.moodleAddress()); err != nil {
+		return nil, err
+	}
 	if plan, err = plan.withUnselected(state.Run, state.Store, w.Journal); err != nil {
 		return nil, err
 	}

@@ -10,6 +10,7 @@ import (
 	"isrgrade/grader/class/folder"
 	"isrgrade/grader/class/journal"
 	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/mirror"
 	"isrgrade/grader/class/pages"
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/report"
@@ -27,6 +28,7 @@ type Plan struct {
 	Folder      string               // the folder that holds the submissions
 	Submissions []Submission         // all submissions of the class, including those of other shards
 	Roster      *students.RosterGaps // where the roster and the submissions disagree; nil without a roster
+	Mirror      *mirror.Index        // see [Listing.Mirror]
 	Grading     submission.Grader
 	Track       string        // the id of the exercise
 	Tracks      report.Tracks // for drawing traces on the pages
@@ -68,6 +70,8 @@ type Plan struct {
 	// Open opens a runner for a worker.
 	Open  func(context.Context) (runner.Runner, error)
 	Watch Watch
+
+	inOtherSections []string // the ids of the submissions that Moodle hides from the teacher; see unselected.go
 }
 
 // Watch receives the progress of a run. Its functions are never called concurrently, and each

@@ -7,9 +7,6 @@ import (
 	"isrgrade/grader/class/students"
 )
 
-// TextAlone is the note for students who only typed text on the platform's page.
-const TextAlone = "handed in text, no file"
-
 // TellTyped adds the students who typed text on the platform's page, instead of handing in a file, to
 // gaps.Missing, the list of students without a submission. It uses their names from the roster if there is one.
 // If there are no such students, it returns gaps unchanged, even if gaps is nil.
@@ -20,7 +17,7 @@ func TellTyped(typed []Submission, roster *Roster, gaps *students.RosterGaps) *s
 	for _, submission := range typed {
 		for _, person := range roster.listed().AuthorsOf(toStored([]Submission{submission})[0]) {
 			at := slices.Index(gaps.Missing, person)
-			person.Note = cmp.Or(submission.whyNoProgram, TextAlone)
+			person.Note = cmp.Or(submission.whyNoProgram, students.TextAlone)
 			if at < 0 {
 				gaps.Missing = append(gaps.Missing, person)
 			} else {

@@ -65,6 +65,7 @@ func (b Grades) unseenAmong(submissions []Submission, folder string) (unseen []d
 	memory := Recall(b.out)
 	memory.AssignIDs(submissions)
 	roster := memory.storedRoster()
+	_ = memory.LinkDownload(Listing{Submissions: submissions}, roster) // what cannot be linked counts as new
 	if roster != nil {
 		roster.Join(submissions)
 	}

@@ -12,16 +12,24 @@ import (
 
 // withUnselected returns the plan of a run with Plan.Only, in which every other student keeps the row and the page of
 // the last run. If such a student's files have changed or are gone, the submission of the last run is used instead.
+// The same holds for the students whom Moodle hides from a teacher who sees only one section.
 // A shard cannot do that, because all shards must have the same submissions.
 func (p Plan) withUnselected(last manifest.Manifest, store decision.Store, results *journal.Journal) (Plan, error) {
 	isKnown := func(e Submission) bool { return students.Index(last.Submissions, e.ID) >= 0 }
-	if len(p.Only) == 0 || !p.Shard.IsWhole() || !slices.ContainsFunc(p.Submissions, isKnown) {
+	isLimited := len(p.Only) > 0 && slices.ContainsFunc(p.Submissions, isKnown) || p.section() != nil
+	if !isLimited || !p.Shard.IsWhole() {
 		return p, nil
 	}
+	p.Roster = p.withOtherSections(last.Roster)
 	p.Submissions = slices.Clone(p.Submissions)
 	for _, student := range last.Submissions {
 		position, hasResult := results.ByID[student.ID]
 		if !hasResult || student.IsAbsent() || slices.Contains(slices.Concat(p.Only, last.Ungraded), student.ID) {
+			continue
+		}
+		if p.section() != nil && !slices.Contains(p.section().IDs, student.ID) {
+			p.inOtherSections = append(p.inOtherSections, student.ID)
+		} else if len(p.Only) == 0 {
 			continue
 		}
 		kept := submissionOf(student)

@@ -55,6 +55,7 @@ func (u *update) observe() error {
 			return &ConflictError{s.plan.Out, id, cmp.Or(override.Key, id), c.In(s.plan.Total).Describe()}
 		}
 	}
+	s.forgetWorksheets()
 	return u.observeRoster()
 }
 

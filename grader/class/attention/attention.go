@@ -40,6 +40,7 @@ type AttentionEntry struct {
 	// WithoutHidden is the id of the exercise, if the program may have memorized the answers and no hidden case counts.
 	WithoutHidden string
 	ConfigFile    string // see [Notices]
+	IsFromMoodle  bool   // see [Notices]
 	// CanDeduct is set for late work without a deduction, and CanZero for a student without a submission or a grade.
 	CanDeduct, CanZero bool
 	Score              string // the final score, which accepting keeps; "" if there is none
@@ -85,7 +86,9 @@ func needsAttention(class Index, isFilling bool) Attention {
 			}
 		}
 	}
-	doubtZeros(byKind, records, len(class.Notices.WithoutResult))
+	if !class.Notices.IsFromMoodle { // Moodle has said who handed in nothing
+		doubtZeros(byKind, records, len(class.Notices.WithoutResult))
+	}
 	byKind[notInSheet] = append(byKind[notInSheet], class.joinNotInSheet(withoutRow)...)
 	byKind[toUpload] = class.uploadReminder(isFilling)
 	ofClass := classEntries(class)

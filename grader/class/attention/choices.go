@@ -80,7 +80,11 @@ func (c Concern) Choices(out string) (all []Choice) {
 		all = append(all, Choice{"or, to deduct for example " + examplePenalty + " of all points:", command.String()})
 	}
 	if absent := c.idsWhere(func(e AttentionEntry) bool { return e.CanZero }); absent != nil {
-		text := "or add --zero-missing to grades fill, to give 0 to " + strings.Join(absent, ", ")
+		command := "fill"
+		if c.Entries[0].IsFromMoodle {
+			command = "send"
+		}
+		text := "or add --zero-missing to grades " + command + ", to give 0 to " + strings.Join(absent, ", ")
 		all = append(all, Choice{Text: text + "; an empty grade may be left out of the course total"})
 	}
 	if decided := c.idsWhere(func(e AttentionEntry) bool { return e.CanUndo && !e.HidesWork }); decided != nil {

@@ -114,6 +114,8 @@ type Notices struct {
 
 	AcceptedTrack string // the instructor knows that most programs are for this other exercise
 
+	IsFromMoodle bool // whether the class comes from Moodle's web service, which needs no sheet or download
+
 	Folder  string                    // the folder or archive of submissions
 	Refused []decision.Work           // see [decision.Store]
 	Shown   map[string]decision.Facts // see [decision.Store]

@@ -132,6 +132,7 @@ func (r StudentRecord) withChoices(q Question) Question {
 		q.Folder = r.folder
 	}
 	q.ConfigFile = r.configFile
+	q.IsFromMoodle = r.isFromMoodle
 	q.IsOverridden = r.isOverridden()
 	q.CanDeduct = q.Kind == lateWork && r.Result.Score > 0 && r.Result.GradedScore == nil
 	q.CanZero = q.CanZero || q.Kind == missing && r.Missing.Note == "" && r.WithoutZero == nil &&

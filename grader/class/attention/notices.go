@@ -32,6 +32,7 @@ func IndexOf(m manifest.Manifest, store decision.Store, otherCases []string) Ind
 	case len(m.Overrides) > 0: // earlier releases stored the overrides, but not the name of their file
 		notices.ConfigFile = "your configuration file"
 	}
+	notices.IsFromMoodle = m.IsFromMoodle
 	notices.AcceptedTrack = m.AcceptedTrack
 	withoutResult := map[string]bool{}
 	notices.Versions = map[string]students.Version{}

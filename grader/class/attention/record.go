@@ -33,6 +33,7 @@ type StudentRecord struct {
 	SupersededBy       string // see [students.Student]
 	SecondRepositories []students.Student
 	configFile, folder string    // see [Notices]
+	isFromMoodle       bool      // see [Notices]
 	members            int       // the number of a group's members, if known
 	files              string    // the digest of the graded files
 	arrived            time.Time // when those were downloaded
@@ -165,6 +166,7 @@ func Records(class Index) []*StudentRecord {
 	// A sheet's status is at least as new as the run's. Its name is better, because Canvas's file names omit spaces.
 	for _, r := range set.all {
 		r.configFile = class.Notices.ConfigFile
+		r.isFromMoodle = class.Notices.IsFromMoodle
 		r.folder = class.Notices.Folder
 		r.files = class.Notices.Shown[r.ID].Files
 		r.arrived = class.Notices.Arrived[r.ID]

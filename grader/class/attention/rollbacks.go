@@ -36,6 +36,10 @@ func rollbackEntries(m manifest.Manifest) []decision.Entry {
 		if student.IsAbsent() {
 			message.Problem = "the points that you set count, and this download lacks a submission that arrived since"
 		}
+		if student.IsAbsent() && m.IsFromMoodle {
+			message.Problem = "the points that you set count, and Moodle no longer has a submission that arrived since"
+			message.Advice = ""
+		}
 		if r.LostChoice != "" {
 			message.Problem = "you chose the submission " + r.LostChoice + " instead, and it has left the folder"
 			message.Advice = "if it still counts, put it back with the other submissions, and run batch"

@@ -57,7 +57,9 @@ func (class Index) uploadReminder(onlyWithoutRow bool) []AttentionEntry {
 	var labels []string
 	anyLacking := false
 	advice := "download the sheet again, fill it, and upload the result"
-	if onlyWithoutRow {
+	if class.Notices.IsFromMoodle {
+		advice = "run isrgrade grades send"
+	} else if onlyWithoutRow {
 		advice = "that needs a sheet with their rows"
 	}
 	for _, person := range slices.Concat(sheets.Rows.Compare(class.Scores())) {
@@ -151,7 +153,11 @@ func askNewer(r StudentRecord) []Question {
 // askMayBeLate asks about work that Moodle calls late by the due date of the class, which may not be the student's.
 func askMayBeLate(r StudentRecord) []Question {
 	problem := "Moodle says " + strconv.Quote(r.Status.MayBeLate) + ", but an override may switch the due date off"
-	const advice = "look at the override in Moodle before you deduct points"
+	advice := "look at the override in Moodle before you deduct points"
+	if r.isFromMoodle {
+		problem = r.Status.MayBeLate + " by the assignment's due date, but the student's own could not be read"
+		advice = "remove the cause that batch has named, and run it again before you deduct points"
+	}
 	return r.adviseIf(r.Status.MayBeLate != "" && r.Status.Late == "", decision.KeyLate, problem, advice)
 }
 

@@ -168,7 +168,7 @@ func recordTopics() []topic {
 		{kind: lateWork, ask: askLate,
 			title: "late work; lateness itself costs no points"},
 		{kind: "may-be-late", ask: askMayBeLate,
-			title: "work whose due date the worksheet does not show"},
+			title: "work whose due date is not known"},
 		{kind: "not-in-roster", ask: askNotInRoster,
 			title: "submissions that are not in the roster"},
 		{kind: missing, ask: askMissing,

@@ -28,6 +28,9 @@ func (f Folder) path(names ...string) string {
 // JournalPath returns the path of the file of results, for messages.
 func (f Folder) JournalPath() string { return f.path("journal.jsonl") }
 
+// Mirror returns the path of the folder with the work that was downloaded from Moodle; see package mirror.
+func (f Folder) Mirror() string { return f.path("moodle") }
+
 // OutputError reports that an output folder cannot be made or written to.
 type OutputError struct {
 	Out string

@@ -256,6 +256,9 @@ func (m Matcher) moodle(s Author, item downloadname.Item) Match {
 	if m.list.participantPrefix != "" {
 		idColumns = []keyColumn{m.list.participants} // the list is Moodle's worksheet, with ids like "Participant 501"
 	}
+	if downloadname.IsUserID(s.ID) && !s.IsGroupMember {
+		s.ID = item.ID
+	}
 	person := m.lookupIn(idColumns, s)
 	anonymous := sameName(item.Name, "Participant") || sameName(item.Name, m.list.participantPrefix)
 	if s.IsGroupMember || anonymous || len(person.Students) == 1 && sameName(item.Name, m.list.Students[person.Students[0]].Name) {

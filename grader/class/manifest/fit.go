@@ -47,7 +47,9 @@ func (m Manifest) CheckClass(
 			gone = append(gone, stored)
 		}
 	}
-	if count > 0 && !anyPresent {
+	// For work from Moodle's web service, [Manifest.CheckMoodle] gives a better answer.
+	isFromMoodle := slices.ContainsFunc(submissions, func(s students.Student) bool { return s.Version.Moodle != "" })
+	if count > 0 && !anyPresent && !(isFromMoodle && m.Moodle != "") {
 		const remedy = "to add late work, put it with the other submissions or download them all again, " +
 			"and run batch on the whole class with this output folder; " +
 			"another output folder is only for another class, since everybody else would be missing there"
@@ -55,6 +57,16 @@ func (m Manifest) CheckClass(
 			out, count, cmp.Or(m.Folder, "another folder"), in)
 	}
 	return gone, nil
+}
+
+// CheckMoodle returns a *refusal.Error if the output folder out, whose last run is m, belongs to another Moodle
+// assignment than the one at address, which may be "".
+func (m Manifest) CheckMoodle(out, address string) error {
+	if m.Moodle == "" || address == "" || m.Moodle == address {
+		return nil
+	}
+	return refusal.New("give each assignment an output folder of its own",
+		"%s holds the results of the Moodle assignment %q, and not of %q", out, m.Moodle, address)
 }
 
 // MergeGone combines several values of [Manifest.Gone] into one list. It omits duplicates, and the students who are

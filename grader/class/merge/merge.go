@@ -54,13 +54,14 @@ func Into(own Target) *Merger {
 // Add merges one set of shards, or one folder with the whole class, into m.Run and m.Facts.
 func (m *Merger) Add(class FolderSet) error {
 	theirs, ours := class.run(), m.Run
-	if err := cmp.Or(m.checkIDs(class), m.checkOverrides(class)); err != nil {
+	if err := cmp.Or(ours.CheckMoodle(m.own.Source.Path, theirs.Moodle), m.checkIDs(class), m.checkOverrides(class)); err != nil {
 		return err
 	}
 	m.addResults(class, theirs)
 	order := downloadname.IDOrder()
 	slices.SortStableFunc(m.Run.Submissions, func(a, b students.Student) int { return order(a.ID, b.ID) })
 	m.Run.Shard = manifest.Shard{}
+	m.Run.Moodle = cmp.Or(ours.Moodle, theirs.Moodle)
 	m.Run.Date = max(ours.Date, theirs.Date)
 	m.Run.Gone = manifest.MergeGone(m.Run.Submissions, ours.Gone, theirs.Gone)
 	m.Run.Overrides, m.Run.MergedOverrides = m.addDecisions(class, ours), theirs.Overrides

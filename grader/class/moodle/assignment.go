@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"html"
 	"slices"
 	"time"
 )
@@ -68,6 +69,7 @@ func (c *Client) Assignment(ctx context.Context, module int64) (Assignment, erro
 			if a.Module != module {
 				continue
 			}
+			a.Name = html.UnescapeString(a.Name)
 			a.GradeToPass = found.CM.GradePass
 			a.HasSeparateGroups = found.CM.GroupMode == separateGroups
 			for _, area := range found.CM.AdvancedGrading {

@@ -3,6 +3,7 @@ package moodle
 import (
 	"cmp"
 	"context"
+	"html"
 	"slices"
 	"time"
 )
@@ -10,7 +11,9 @@ import (
 // A Class is an assignment with the students whom the teacher may grade. Suspended students are not among them.
 type Class struct {
 	Assignment
+	Address  Address
 	Students []Student // in the order of their user ids
+	Numbers  []int64   // all values of [Student.Number], also those of students who are not listed
 	// IsPartial is set if the teacher sees only some groups, so that the course may have further students.
 	IsPartial bool
 }
@@ -48,7 +51,7 @@ func (c *Client) Class(ctx context.Context, module int64) (*Class, error) {
 	if err != nil {
 		return nil, err
 	}
-	class := &Class{Assignment: a}
+	class := &Class{Assignment: a, Address: Address{c.site, module}}
 	for _, step := range []func(context.Context, *Class) error{c.readStudents, c.readFlags, c.readWork} {
 		if err := step(ctx, class); err != nil {
 			return nil, err
@@ -79,7 +82,10 @@ func (c *Client) readStudents(ctx context.Context, class *Class) error {
 		if err != nil {
 			return err
 		}
-		class.Students = append(class.Students, students...)
+		for _, student := range students {
+			student.GroupName = html.UnescapeString(student.GroupName)
+			class.Students = append(class.Students, student)
+		}
 	}
 	if len(class.Students) == 0 {
 		return ErrNoStudents
@@ -100,6 +106,7 @@ func (c *Client) readFlags(ctx context.Context, class *Class) error {
 		return err
 	}
 	for _, mapping := range numbers.Mappings {
+		class.Numbers = append(class.Numbers, mapping.ID)
 		if student := class.Student(mapping.UserID); student != nil {
 			student.Number = mapping.ID
 		}

@@ -22,8 +22,10 @@ import (
 	"github.com/sethvargo/go-retry"
 )
 
+// MaxFileSize is the limit on a file or another reply, in bytes. The list of a class of 500 takes about 1 MB.
+const MaxFileSize = 128 << 20
+
 const (
-	maxReply   = 128 << 20 // bytes; a class of 500 takes about 1 MB
 	maxRetries = 4
 	bundleSize = 100 // calls in one request
 	formType   = "application/x-www-form-urlencoded"
@@ -76,14 +78,14 @@ func (c *Client) post(ctx context.Context, address, contentType string, body []b
 	var content []byte
 	if err == nil {
 		defer reply.Body.Close()
-		content, err = io.ReadAll(io.LimitReader(reply.Body, maxReply+1))
+		content, err = io.ReadAll(io.LimitReader(reply.Body, MaxFileSize+1))
 	}
 	switch {
 	case ctx.Err() != nil:
 		return response{}, ctx.Err()
 	case err != nil:
 		return response{}, c.errorOf(ErrConnection, err.Error())
-	case len(content) > maxReply:
+	case len(content) > MaxFileSize:
 		return response{}, ErrTooLarge
 	case reply.StatusCode != http.StatusOK:
 		return response{}, c.statusError(reply, content)

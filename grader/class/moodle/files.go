@@ -18,7 +18,7 @@ var sha1InETag = regexp.MustCompile(`\b[0-9a-f]{40}\b`)
 // Download returns the content of a file, after checking its size and digest. The error is [ErrFileChanged] if the file
 // has been replaced or removed since it was listed.
 func (c *Client) Download(ctx context.Context, file File) ([]byte, error) {
-	if file.Size > maxReply {
+	if file.Size > MaxFileSize {
 		return nil, c.errorOf(ErrTooLarge, file.Name)
 	}
 	form := url.Values{"token": {c.token}}.Encode()

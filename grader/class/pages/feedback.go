@@ -17,6 +17,7 @@ import (
 	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/class/refusal"
 	"isrgrade/grader/class/students"
+	"isrgrade/grader/internal/intake/downloadname"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 	"isrgrade/internal/osfile"
@@ -67,7 +68,8 @@ func FeedbackName(p Platform, id, program string) string {
 		// A file whose name could belong to several students has that whole name as its id. It belongs
 		// to no participant, so it gets no feedback file.
 		match := moodleParticipant.FindStringSubmatch(item)
-		if match == nil || !slices.Contains(students.Words(id), match[1]) || strings.Contains(id, "_assignsubmission_") {
+		hasOwnID := match != nil && (slices.Contains(students.Words(id), match[1]) || downloadname.IsUserID(id))
+		if !hasOwnID || strings.Contains(id, "_assignsubmission_") {
 			return ""
 		}
 		return moodleFeedbackName(match[1])

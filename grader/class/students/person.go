@@ -6,6 +6,9 @@ import (
 	"isrgrade/grader/class/gradesheet"
 )
 
+// TextAlone is the note for students who only typed text on the platform's page.
+const TextAlone = "handed in text, no file"
+
 // RosterGaps lists the mismatches between a class's submissions and its roster.
 type RosterGaps struct {
 	Unknown []Person            `json:"unknown"` // submissions that match no student in the roster

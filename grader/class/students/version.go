@@ -7,8 +7,12 @@ import (
 )
 
 // A Version is what a download tells about which of a student's submissions it holds. The zero value means that it
-// tells nothing, as in Moodle, where only the worksheet has a date.
+// tells nothing, as in Moodle's, where only the worksheet has a date.
 type Version struct {
+	// Moodle identifies the work in Moodle's web service, and Changed is when its newest attempt last changed, in Unix time.
+	Moodle  string `json:"moodle,omitempty"`
+	Changed int64  `json:"changed,omitempty"`
+
 	Upload int64  `json:"upload,omitempty"` // Canvas's highest number of an uploaded file
 	Commit string `json:"commit,omitempty"` // the commit that a clone has checked out
 	// History holds the abbreviated ids of that commit and of its nearest ancestors, separated by spaces.
@@ -39,7 +43,7 @@ type Branch struct {
 }
 
 // IsKnown reports whether the download tells the version.
-func (v Version) IsKnown() bool { return v.Upload > 0 || v.Commit != "" }
+func (v Version) IsKnown() bool { return v.Upload > 0 || v.Commit != "" || v.Moodle != "" }
 
 // HasProgramOf reports whether two commits differ at most in other files than the program's, such as feedback.
 func (v Version) HasProgramOf(other Version) bool {
@@ -66,6 +70,8 @@ func (v Version) Compare(other Version) (order int, isKnown bool) {
 	switch {
 	case v.Upload > 0 && other.Upload > 0:
 		return cmp.Compare(v.Upload, other.Upload), true
+	case v.Moodle != "" && other.Moodle != "":
+		return cmp.Compare(v.Changed, other.Changed), true
 	case v.Commit != "" && v.Commit == other.Commit:
 		return 0, true
 	case other.descendsFrom(v):

@@ -77,10 +77,22 @@ func (r Row) names() []string {
 			names = append(names, strings.ToLower(key))
 		}
 	}
+	if key := ParticipantKey(r.Snapshot.Participant); key != "" {
+		names = append(names, strings.ToLower(key))
+	}
 	if r.Name != "" {
 		names = append(names, r.ID+"\n"+r.Name)
 	}
 	return names
+}
+
+// ParticipantKey returns a key for a participant number of Moodle, or "" for none. Unlike the bare number, it finds a
+// row whatever the language and the first column of the worksheet are.
+func ParticipantKey(number string) string {
+	if number == "" {
+		return ""
+	}
+	return "Participant " + number
 }
 
 // Rows holds the people of all grade sheets that have been read so far.

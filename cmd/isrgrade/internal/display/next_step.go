@@ -18,8 +18,14 @@ const NewDownload = "NEW_DOWNLOAD"
 // NextStep suggests the "grades fill" command that puts the results into the platform's grade sheet. It writes nothing
 // if only a part of the class was graded, or if the layout of the download is neither that of Canvas nor that of
 // Moodle. The argument roster names the worksheet to fill in, or is "" if a new download is needed.
+// After a run on Moodle's web service, it suggests "grades send" instead.
 func NextStep(w io.Writer, plan class.Plan, layout, roster string, summary pages.Summary) {
 	if plan.Shard.Count > 1 || len(plan.Only) > 0 || layout != "Canvas" && layout != "Moodle" {
+		return
+	}
+	if plan.Mirror != nil {
+		command := suggest.Example("grades send --results %s", plan.Out)
+		fmt.Fprintf(w, "Next, send the grades to Moodle:\n  %s\n", textfmt.Visible(command))
 		return
 	}
 	if summary.Attention.NeedsDownload() {

@@ -65,10 +65,31 @@ func (p *BatchProgress) start(total, graded, toGrade int) {
 		fmt.Fprintf(p.out, "%d of %d are graded already\n", graded, total)
 	}
 	if canRedraw(p.out) && toGrade > 0 {
-		p.bar = progressbar.NewOptions(toGrade,
-			progressbar.OptionSetWriter(p.out), progressbar.OptionSetDescription("grading"), progressbar.OptionShowCount(),
-			progressbar.OptionSetPredictTime(true), progressbar.OptionClearOnFinish(), progressbar.OptionSetWidth(15),
-		)
+		p.startBar("grading", toGrade)
+	}
+}
+
+func (p *BatchProgress) startBar(activity string, total int) {
+	p.bar = progressbar.NewOptions(total,
+		progressbar.OptionSetWriter(p.out), progressbar.OptionSetDescription(activity), progressbar.OptionShowCount(),
+		progressbar.OptionSetPredictTime(true), progressbar.OptionClearOnFinish(), progressbar.OptionSetWidth(15),
+	)
+}
+
+// Downloaded shows how many of the new and changed submissions have arrived from Moodle.
+func (p *BatchProgress) Downloaded(done, all int) {
+	switch {
+	case all == 0:
+		fmt.Fprintln(p.out, "Moodle has no new files")
+	case done == 0:
+		fmt.Fprintf(p.out, "downloading %s from Moodle\n", textfmt.Plural(all, "submission", "submissions"))
+		if canRedraw(p.out) {
+			p.startBar("downloading", all)
+		}
+	case p.bar != nil:
+		_ = p.bar.Add(1) // failing to draw the bar is harmless
+	case done%submissionsPerLine == 0:
+		fmt.Fprintf(p.out, "downloaded %d of %d\n", done, all)
 	}
 }
 

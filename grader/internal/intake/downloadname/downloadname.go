@@ -34,6 +34,7 @@ func lazy(pattern string) func() *regexp.Regexp {
 var (
 	moodleName         = lazy(`^(.+)_(\d+)_assignsubmission_(file|onlinetext)(?:_(.*))?$`)
 	moodleDefaultGroup = lazy(`^([^_]+)()_assignsubmission_(file|onlinetext)(?:_(.*))?$`)
+	userID             = lazy(`^u\d+$`)
 	moodleAmbiguous    = lazy(`_assignsubmission_(?:file|onlinetext)_(?:.*_)?\d+_assignsubmission_(?:file|onlinetext)_.`)
 )
 
@@ -214,3 +215,10 @@ var copyNumber = lazy(` ?\(\d{1,2}\)$`)
 
 // WithoutCopyNumber removes the number that a browser adds to the name of a second download, as in "eve (1)".
 func WithoutCopyNumber(stem string) string { return copyNumber().ReplaceAllString(stem, "") }
+
+// UserID returns the id of a student for whom Moodle has no participant number yet, given the id of the user. Its
+// prefix is too short to be taken for the word in "Participant 501".
+func UserID(user int64) string { return "u" + strconv.FormatInt(user, 10) }
+
+// IsUserID reports whether an id is one that [UserID] returns.
+func IsUserID(id string) bool { return userID().MatchString(id) }

@@ -1,0 +1,151 @@
+package class
+
+import (
+	"cmp"
+	"context"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/mirror"
+	"isrgrade/grader/class/refusal"
+	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/uploaded"
+	"isrgrade/grader/internal/intake/downloadname"
+)
+
+// This file has what a run needs to grade the mirror of a Moodle assignment, and to go back from that to downloads.
+
+// CheckMoodle returns a *refusal.Error if the output folder belongs to another assignment than the one at address.
+func (m *Memory) CheckMoodle(address string) error { return m.previous.CheckMoodle(m.out, address) }
+
+// UpdateMirror downloads what is new in Moodle into the mirror of the output folder out. [Find] reads the mirror.
+func UpdateMirror(ctx context.Context, out string, from mirror.Source) error {
+	return folder.Folder(out).Change(func(w *folder.Writer) error {
+		state, err := w.Load(w.Journal, Plan{}.upgrader())
+		if err = cmp.Or(err, state.Run.CheckMoodle(out, from.Address.String())); err != nil {
+			return err
+		}
+		earlier := mirror.Earlier{Out: out, Submissions: state.Run.Submissions, Gone: state.Run.Gone, Rows: state.Store.Rows}
+		return mirror.Update(ctx, w.Mirror(), from, earlier)
+	})
+}
+
+// MirrorOf returns the path of the mirror in the output folder out.
+func MirrorOf(out string) string { return folder.Folder(out).Mirror() }
+
+// findInMirror is [Find] for a mirror, whose index says whose each folder is.
+func findInMirror(dir string) (Listing, error) {
+	index, err := mirror.Read(dir)
+	if err != nil {
+		return Listing{}, err
+	}
+	found := Listing{Layout: "Moodle", Folder: dir, Notes: index.Notes, Mirror: index}
+	for _, s := range index.Submissions {
+		file := File{Path: filepath.Join(dir, s.Program), As: s.Program, Item: s.Program}
+		found.Submissions = append(found.Submissions, Submission{Student: s, Files: []File{file}})
+	}
+	return found, nil
+}
+
+// MirrorRoster takes the place of [Memory.Roster] and [Memory.JoinRoster] for a mirror, which needs no matching.
+func (c Listing) MirrorRoster() (*Roster, *students.RosterGaps, error) {
+	roster, err := ReadRoster(filepath.Join(c.Folder, mirror.RosterFile))
+	return roster, &c.Mirror.Gaps, err
+}
+
+// moodleAddress returns the assignment whose mirror the plan grades, or "".
+func (p Plan) moodleAddress() string { return cmp.Or(p.Mirror, new(mirror.Index)).Address }
+
+// section returns the part of the class that the teacher sees, or nil if that is all of it.
+func (p Plan) section() *mirror.Section { return cmp.Or(p.Mirror, new(mirror.Index)).Section }
+
+// withOtherSections returns the plan's gaps, with the students of last whom Moodle hides from the teacher.
+func (p Plan) withOtherSections(last *students.RosterGaps) *students.RosterGaps {
+	if p.section() == nil || last == nil {
+		return p.Roster
+	}
+	isSeen := func(person students.Person) bool { return slices.Contains(p.section().Keys, person.ID) }
+	gaps := *p.Roster
+	gaps.Missing = slices.Concat(gaps.Missing, slices.DeleteFunc(slices.Clone(last.Missing), isSeen))
+	gaps.WithoutZero = slices.Concat(gaps.WithoutZero, slices.DeleteFunc(slices.Clone(last.WithoutZero), isSeen))
+	return &gaps
+}
+
+// forgetWorksheets drops what worksheets have said about the submissions of the students in a mirror, which is newer
+// and exact. Their grades stay.
+func (s *session) forgetWorksheets() {
+	if s.plan.Mirror == nil {
+		return
+	}
+	present := students.NewDirectory(s.plan.currentStudents())
+	s.store.Rows = slices.Clone(s.store.Rows)
+	for i, row := range s.store.Rows {
+		if present.Has(row.ID) && !slices.Contains(s.plan.inOtherSections, row.ID) {
+			s.store.Rows[i].Submission = uploaded.SubmissionState{}
+			s.store.Rows[i].Snapshot.IsHandedIn = false
+			delete(s.store.Statuses, row.ID)
+		}
+	}
+}
+
+// LinkDownload gives the submissions of Moodle's download the ids that they got from the web service, where those
+// differ. A student who had no participant number then is recognized by the email address in the roster, which may be
+// nil. The error is a *refusal.Error if a new submission may be that of a student who is not recognized.
+func (m *Memory) LinkDownload(found Listing, roster *Roster) error {
+	if m.previous.Moodle == "" || found.Mirror != nil {
+		return nil
+	}
+	ids, unlinked := map[string]string{}, "" // ids has the permanent id for the number in a download
+	for _, s := range slices.Concat(m.previous.Gone, m.previous.Submissions) {
+		switch number := cmp.Or(numberOf(s), roster.numberOf(s.Email)); {
+		case number != "" && !s.IsAbsent():
+			ids[number] = s.ID
+		case number == "" && downloadname.IsUserID(s.ID) && students.Index(m.previous.Submissions, s.ID) >= 0:
+			unlinked = s.Person().Label()
+		}
+	}
+	for i, submission := range found.Submissions {
+		number := numberOf(submission.Student)
+		if number != "" && ids[number] == "" && unlinked != "" {
+			const remedy = "give the worksheet as --roster if it has email addresses, " +
+				"or first run batch without a folder, which learns the numbers"
+			return refusal.New(remedy, "%s does not know the participant number of %q, and so cannot link this download",
+				m.out, unlinked)
+		}
+		if submission.SharedID == "" {
+			found.Submissions[i].ID = cmp.Or(ids[number], submission.ID)
+		}
+	}
+	order := downloadname.IDOrder()
+	slices.SortStableFunc(found.Submissions, func(a, b Submission) int { return order(a.ID, b.ID) })
+	return nil
+}
+
+// numberOf returns the number of the participant or group in the name of a submission from Moodle, or "". The default
+// group has a name in the teacher's language instead, and gets "0".
+func numberOf(s students.Student) string {
+	name := path.Base(s.Program)
+	if downloadname.IsDefaultGroup(name) {
+		return "0"
+	}
+	if item, isAmbiguous, ok := downloadname.Moodle(name); ok && !isAmbiguous {
+		return item.ID
+	}
+	return ""
+}
+
+// numberOf returns the participant number that a worksheet has for an email address, or "". The receiver may be nil.
+func (r *Roster) numberOf(email string) string {
+	if !r.IsWorksheet() || email == "" {
+		return ""
+	}
+	for _, student := range r.list.List().Students {
+		if strings.EqualFold(student.Email, email) {
+			return student.ParticipantNumber()
+		}
+	}
+	return ""
+}
