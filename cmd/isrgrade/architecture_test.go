@@ -40,6 +40,8 @@ var importRules = []struct{ rule, from, to string }{
 	{"a report knows no class", `^grader/report`, `^grader/class`},
 	{"storage knows no report", `^grader/class/(folder|journal|manifest)$`,
 		`^grader/(report|class/(attention|classpage|pages))`},
+	{"the plan of grades knows no file and no platform", `^grader/class/(gradeplan|planreport)$`,
+		`^(grader/(class/(gradebook|gradesheet|moodle)|internal/table)|os|net/http)$`},
 	{"the diagnosis knows no report", `^grader/internal/diagnosis$`, `^grader/(report|internal/findings)`},
 	{"a result is plain data", `^grader/result$`, `^(reference|cases|runner|grader)`},
 	{"the search for mistakes sees only what a program prints", `^grader/mistakesearch$`,
@@ -78,6 +80,9 @@ func mayBeIndirect(importer, imported string) bool {
 	}
 	if matches(`^grader`, importer) && matches(`^reference/(isr|produce|kafka|failover)$`, imported) {
 		return true // cases/limits has the limits of every handout
+	}
+	if matches(`^grader/class/(gradeplan|planreport)$`, importer) && matches(`/(gradesheet|table)$`, imported) {
+		return true // Package students parses rosters.
 	}
 	// A run is described by runner.Outcome, and the readers of stack traces know the drivers' own frames.
 	return matches(`^grader/(report|mistakesearch|class/(attention|classpage))`, importer) &&
@@ -136,6 +141,7 @@ func TestForbiddenImportsAreRecognized(t *testing.T) {
 	for importer, imported := range map[string]string{
 		"reference/isr": "cases", "internal/osfile": "runner", "runner/toolchain": "reference", "runner": "runner/toolchain",
 		"grader/report": "grader/class/attention", "grader/class/manifest": "grader/class/attention",
+		"grader/class/gradeplan": "grader/class/gradesheet", "grader/class/planreport": "grader/class/gradebook",
 		"cases/gen": "time", "grader": "reference/isr", "grader/report/internal/html": "grader/submission", "grader/submission": "grader/class",
 		"cmd/isrgrade/internal/batchcmd": "cmd/isrgrade/internal/checkcmd", "cmd/isrgrade": "cmd/isrgrade/internal/gencmd",
 	} {

@@ -7,7 +7,9 @@ import (
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/folder"
 	"isrgrade/grader/class/gradebook"
+	"isrgrade/grader/class/gradeplan"
 	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/planreport"
 	"isrgrade/grader/report"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/suggest"
@@ -16,24 +18,34 @@ import (
 
 // This file connects the results of a class to the grade sheets of a learning platform.
 
-// SheetOptions completes the options for filling or verifying a grade sheet with what the output folder knows: which students
-// have no result, what earlier sheets have shown, and how to look up a student by name.
-func (b Grades) SheetOptions(options gradebook.Options) gradebook.Options {
-	options.Ungraded, options.Gone = b.Ungraded, b.Gone
-	options.InOtherShards = b.InOtherShards()
-	options.Missing = Recall(b.out).storedRoster().listed().Missing(b.run.Roster)
-	options.AbsentID = absentIDFunc(b.run.Submissions, options.Missing)
-	options.HadPoints = b.store.HadPoints()
-	options.Unseen = b.ungradedWork()
-	options.NoProgram = slices.Concat(b.typedNow, b.HandedInNoProgram())
-	options.Conclude = b.Index().ConcludeWith
-	options.ReadBefore = b.store.Read
-	options.Known, options.LateWarnings = b.store.Rows, b.store.LateWarnings
-	options.FindID = func(name string) (string, error) {
-		student, err := b.find(name)
-		return student.ID, err
+// Class returns the assessments, and what else the output folder knows of the students' work.
+func (b Grades) Class() gradeplan.ClassWork {
+	missing := Recall(b.out).storedRoster().listed().Missing(b.run.Roster)
+	return gradeplan.ClassWork{
+		Results: b.Results, Ungraded: b.Ungraded, InOtherShards: b.InOtherShards(), Unseen: b.ungradedWork(),
+		NoProgram: slices.Concat(b.typedNow, b.HandedInNoProgram()), Gone: b.Gone, Missing: missing,
+		AbsentID: absentIDFunc(b.run.Submissions, missing),
+		Conclude: b.Index().ConcludeWith,
+		FindID: func(name string) (string, error) {
+			student, err := b.find(name)
+			return student.ID, err
+		},
 	}
-	return options
+}
+
+// GradeHistory returns what the output folder remembers of the platform's grades.
+func (b Grades) GradeHistory() gradeplan.History {
+	return gradeplan.History{Rows: b.store.Rows, HadPoints: b.store.HadPoints(), LateWarnings: b.store.LateWarnings}
+}
+
+// FillSheet fills or verifies a sheet. It completes the options with the class and its history.
+func (b Grades) FillSheet(sheet *gradebook.Sheet, options gradebook.Options) (gradebook.Result, error) {
+	history := b.GradeHistory()
+	history.WasWritten = options.WasWritten
+	options.ClassWork = b.Class()
+	options.History = history
+	options.ReadBefore = b.store.Read
+	return sheet.Fill(options)
 }
 
 // HowToEnd returns the commands that end a hold. Any one suffices, unless it has several reasons.
@@ -75,25 +87,25 @@ func (b Grades) batchArgs(submissions string) (args []string) {
 // RememberPreview is for a sheet that was filled only as a preview. It stores in the output folder what the sheet says about
 // the students, but not the filled grades, since nobody will upload them. Like [Grades.RememberFilled] and
 // [Grades.RememberVerified], it also rewrites the reports, and it updates b even if writing to the folder fails.
-func (b *Grades) RememberPreview(filling gradebook.Filling, tracks report.Tracks) error {
-	return b.remember(b.withLast(previewedSheet(filling), filling), tracks)
+func (b *Grades) RememberPreview(filled gradebook.Result, tracks report.Tracks) error {
+	return b.remember(b.withLast(previewedSheet(filled), filled), tracks)
 }
 
 // RememberFilled stores in the output folder that a grade sheet was filled and written to a file. The argument download is the
 // sheet's content before filling. From then on, the reports list every student whose final score differs from the grade in
 // that file.
-func (b *Grades) RememberFilled(download []byte, filling gradebook.Filling, tracks report.Tracks) error {
-	return b.remember(b.withLast(filledSheet(download, filling), filling), tracks)
+func (b *Grades) RememberFilled(download []byte, filled gradebook.Result, tracks report.Tracks) error {
+	return b.remember(b.withLast(filledSheet(download, filled), filled), tracks)
 }
 
 // RememberVerified stores in the output folder which grades the platform has, as shown by a grade sheet that was downloaded
-// and checked with [gradebook.Sheet.Verify].
-func (b *Grades) RememberVerified(verified gradebook.Filling, tracks report.Tracks) error {
+// and verified.
+func (b *Grades) RememberVerified(verified gradebook.Result, tracks report.Tracks) error {
 	// Once the scores are on the platform, the notice that new settings have changed them has served its purpose.
-	if !slices.ContainsFunc(verified.Differences, func(d gradebook.Difference) bool { return !d.NoRow }) {
+	if !verified.HasDifference(func(d planreport.Difference) bool { return !d.IsUnmatched }) {
 		b.Notices.Rescored = nil
 	}
-	return b.remember(b.withLast(verifiedSheet(verified), verified), tracks)
+	return b.remember(b.withLast(verified.Record, verified), tracks)
 }
 
 func (b *Grades) remember(sheet decision.Sheet, tracks report.Tracks) error {
@@ -131,8 +143,16 @@ func (b Grades) HasWritten(file string) bool {
 	return err == nil && slices.Contains(b.store.Outputs, sheetDigest(text))
 }
 
-// IsFilledFile reports whether the file that was verified is one that "grades fill" wrote from this output folder, rather than
-// a new download from the platform. Such a file does not show which grades the platform has.
-func (b Grades) IsFilledFile(file string, verified gradebook.Filling) bool {
-	return isFilledOutput(b.store.Sheets, file, verified.Text, verified.HasExportedNumbers)
+// IsFilledFile reports whether a file with the given text is one that "grades fill" wrote from this output folder,
+// rather than a new download from the platform. After an upload, the platform's export can have exactly the same bytes
+// as the filled sheet. So if mayBeExport is set, because the text is formatted like an export, the name must match too.
+func (b Grades) IsFilledFile(file string, text []byte, mayBeExport bool) bool {
+	outputs := b.store.Outputs
+	if slices.Contains(outputs, namedSheetDigest(file, text)) {
+		return true
+	}
+	if slices.Contains(outputs, namedSheetDigest(anyFileName, text)) {
+		return true
+	}
+	return !mayBeExport && slices.Contains(outputs, sheetDigest(text)) && !b.HasFilled(text)
 }

@@ -12,6 +12,7 @@ import (
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/folder"
 	"isrgrade/grader/class/gradebook"
+	"isrgrade/grader/class/planreport"
 	"isrgrade/grader/result"
 )
 
@@ -60,8 +61,8 @@ func (c heldClass) outcome() string {
 	sheet, sheetErr := gradebook.Read("sheet.csv", []byte(heldSheet))
 	book, err := ReadGrades(c.plan.Out)
 	c.must(errors.Join(sheetErr, err, book.FindUnseen(nil)))
-	filled, fillErr := sheet.Fill(book.Results, book.SheetOptions(gradebook.Options{ZeroMissing: true}))
-	verified, err := sheet.Verify(book.Results, book.SheetOptions(gradebook.Options{}))
+	filled, fillErr := book.FillSheet(sheet, gradebook.Options{ZeroMissing: true})
+	verified, err := book.FillSheet(sheet, gradebook.Options{Verify: true})
 	c.must(errors.Join(fillErr, err, book.RememberPreview(filled, findTrack)))
 	cells := map[string]string{"1": "-", "2": "-", "3": "-"}
 	for _, change := range filled.Changes {
@@ -74,7 +75,7 @@ func (c heldClass) outcome() string {
 	if !slices.Equal(held, heldIn(verified)) {
 		c.t.Errorf("fill holds %q, and verify %q", held, heldIn(verified))
 	}
-	hasScore := slices.ContainsFunc(filled.Differences, func(d gradebook.Difference) bool {
+	hasScore := slices.ContainsFunc(filled.Differences, func(d planreport.Difference) bool {
 		return d.Hold != nil && d.Score != ""
 	})
 	if table := c.file(folder.CSVFile); hasScore != (strings.Count(table, ",\n") < len(book.Results)) {
@@ -86,10 +87,10 @@ func (c heldClass) outcome() string {
 	return cells["1"] + " " + cells["2"] + " " + cells["3"]
 }
 
-func heldIn(filling gradebook.Filling) (ids []string) {
+func heldIn(filling gradebook.Result) (ids []string) {
 	for _, d := range filling.Differences {
 		if d.Hold != nil {
-			ids = append(ids, d.SheetID)
+			ids = append(ids, d.Key)
 		}
 	}
 	return ids

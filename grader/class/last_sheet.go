@@ -80,17 +80,17 @@ func relativeIfInside(folder, file string) string {
 }
 
 // withLast adds a sheet's file and flags to what is stored of it, unless there is a doubt about them.
-func (b Grades) withLast(sheet decision.Sheet, filling gradebook.Filling) decision.Sheet {
-	if filling.Doubts != nil {
+func (b Grades) withLast(sheet decision.Sheet, filled gradebook.Result) decision.Sheet {
+	if filled.Doubts != nil {
 		return sheet
 	}
-	sheet.Last = &decision.LastSheets{SheetFlags: filling.Flags}
-	if info, err := os.Stat(filling.Source); err != nil || !info.Mode().IsRegular() { // a pipe cannot be read again
+	sheet.Last = &decision.LastSheets{SheetFlags: filled.Flags}
+	if info, err := os.Stat(filled.Source); err != nil || !info.Mode().IsRegular() { // a pipe cannot be read again
 		return sheet
 	}
-	path := relativeIfInside(filepath.Dir(osfile.RealPath(b.out)), filling.Source)
+	path := relativeIfInside(filepath.Dir(osfile.RealPath(b.out)), filled.Source)
 	file := decision.SheetFile{Path: filepath.ToSlash(path)}
-	for _, row := range filling.Rows {
+	for _, row := range filled.Record.Rows {
 		file.IDs = append(file.IDs, row.ID)
 	}
 	sheet.Last.Files = []decision.SheetFile{file}

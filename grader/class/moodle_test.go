@@ -14,6 +14,7 @@ import (
 
 	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/gradebook"
+	"isrgrade/grader/class/planreport"
 	"isrgrade/grader/class/uploaded"
 	"isrgrade/grader/result"
 )
@@ -44,17 +45,17 @@ func (term *moodleTerm) read(text []byte) *gradebook.Sheet {
 	return sheet
 }
 
-func (term *moodleTerm) fill(text []byte, options gradebook.Options) gradebook.Filling {
-	options.OnlyChanges, options.WasFilled = true, term.book.HasFilled(text)
-	filling, err := term.read(text).Fill(term.book.Results, term.book.SheetOptions(options))
+func (term *moodleTerm) fill(text []byte, options gradebook.Options) gradebook.Result {
+	options.OnlyChanges, options.WasWritten = true, term.book.HasFilled(text)
+	filling, err := term.book.FillSheet(term.read(text), options)
 	if err := errors.Join(err, term.book.RememberFilled(text, filling, findTrack)); err != nil {
 		term.t.Fatal(err)
 	}
 	return filling
 }
 
-func (term *moodleTerm) verify(text []byte) gradebook.Filling {
-	verified, err := term.read(text).Verify(term.book.Results, term.book.SheetOptions(gradebook.Options{}))
+func (term *moodleTerm) verify(text []byte) gradebook.Result {
+	verified, err := term.book.FillSheet(term.read(text), gradebook.Options{Verify: true})
 	if err := errors.Join(err, term.book.RememberVerified(verified, findTrack)); err != nil {
 		term.t.Fatal(err)
 	}
@@ -96,11 +97,16 @@ func TestAnUploadChangesExactlyTheCellsThatFillListed(t *testing.T) {
 			checkUpload(r, m, filling)
 			verified := term.verify(m.download(rapid.SampledFrom(teachers).Draw(r, "teacher")))
 			// The date of a new attempt can look like that of the last one in another time zone.
-			verified.Differences = slices.DeleteFunc(verified.Differences, func(d gradebook.Difference) bool {
+			verified.Differences = slices.DeleteFunc(verified.Differences, func(d planreport.Difference) bool {
 				return m.records[d.ID].attempt > 1 && strings.Contains(d.Why, "only Moodle's gradebook")
 			})
-			if len(verified.Differences) > 0 || len(verified.Late) > 0 || term.resubmitted() != nil {
-				r.Fatalf("differences %+v, late %v, handed in again %v", verified.Differences, verified.Late, term.resubmitted())
+			if len(verified.Differences) > 0 || term.resubmitted() != nil {
+				r.Fatalf("differences %+v, handed in again %v", verified.Differences, term.resubmitted())
+			}
+			for id, status := range verified.Record.Statuses {
+				if status.Late != "" {
+					r.Fatalf("%s is %s", id, status.Late)
+				}
 			}
 			for _, graded := range term.book.Results {
 				if grade := m.records[graded.ID].gradebook; grade != graded.Score().String() {
@@ -112,7 +118,7 @@ func TestAnUploadChangesExactlyTheCellsThatFillListed(t *testing.T) {
 }
 
 // checkUpload uploads the file, and ticks the box only if fill says so.
-func checkUpload(r *rapid.T, m *simulatedMoodle, filling gradebook.Filling) {
+func checkUpload(r *rapid.T, m *simulatedMoodle, filling gradebook.Result) {
 	before, listed := maps.Clone(m.records), map[string]string{}
 	for _, change := range filling.Changes {
 		listed[strings.TrimPrefix(change.Student, "Participant ")] = change.New
@@ -185,7 +191,7 @@ func TestAnOldWorksheetDoesNotCostAnAttempt(t *testing.T) {
 			t.Errorf("%s: changes %v, reopened %v", name, filling.Changes, filling.Reopened)
 		}
 	}
-	if filling := term.fill(recorded(t, "attempts/2-uploaded"), gradebook.Options{Replace: []string{"57"}}); len(filling.FilledAttempts) != 1 {
+	if filling := term.fill(recorded(t, "attempts/2-uploaded"), gradebook.Options{Replace: []string{"57"}}); len(filling.UsedAttempts) != 1 {
 		t.Errorf("with --replace: %v", filling.Changes)
 	}
 }
@@ -208,7 +214,7 @@ func TestADeductionForLateWorkIsNamedOnceAlthoughTheCellAgrees(t *testing.T) {
 	for _, fills := range []bool{true, false} {
 		term := newMoodleTerm(t, map[string]result.Points{"46": 9000, "48": 7909, "49": 10000})
 		term.book.Results[0].Result.Score, term.book.Results[0].FinalScore = 10000, new(result.Points(9000))
-		var got gradebook.Filling
+		var got gradebook.Result
 		if fills {
 			got = term.fill(recorded(t, "penalty/1-empty"), gradebook.Options{})
 		} else {
@@ -226,7 +232,7 @@ func TestADeductionForLateWorkIsNamedOnceAlthoughTheCellAgrees(t *testing.T) {
 func TestMoodlesGradebookExportIsToldFromTheWorksheet(t *testing.T) {
 	term := newMoodleTerm(t, map[string]result.Points{"9": 10000})
 	for _, column := range []string{"", "Assignment: Leader (Real)"} {
-		_, err := term.read(recorded(t, "gradebook-export")).Fill(term.book.Results, gradebook.Options{Column: column})
+		_, err := term.book.FillSheet(term.read(recorded(t, "gradebook-export")), gradebook.Options{Column: column})
 		if err == nil || !strings.Contains(err.Error(), "Download grading worksheet") {
 			t.Errorf("column %q: %v", column, err)
 		}

@@ -9,6 +9,7 @@ import (
 	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/gradebook"
+	"isrgrade/grader/class/planreport"
 )
 
 // followAdvice does what "grades verify" says, until both sections agree.
@@ -31,7 +32,7 @@ func (m *platformModel) followAdvice(r *rapid.T) {
 	}
 }
 
-func (m *platformModel) follow(r *rapid.T, section int, differences []gradebook.Difference, replace bool) {
+func (m *platformModel) follow(r *rapid.T, section int, differences []planreport.Difference, replace bool) {
 	for _, d := range differences {
 		_, isWaiting := m.waiting[d.ID]
 		stays := slices.ContainsFunc(d.Hold, func(e attention.AttentionEntry) bool { return e.Stays })
@@ -43,17 +44,17 @@ func (m *platformModel) follow(r *rapid.T, section int, differences []gradebook.
 		case strings.Contains(d.Why, "the grader failed"):
 			m.class.decide(setPoints(d.ID, 5000))
 		case d.IsConflict && !d.WasAccepted, d.CanReplace && replace:
-			m.upload(m.fill(r, m.download(section), gradebook.Options{Replace: []string{d.SheetID}}))
+			m.upload(m.fill(r, m.download(section), gradebook.Options{Replace: []string{d.Key}}))
 		case d.PlatformMayBeRight:
 			// A grade that was typed before any upload does not come from an old score.
-			ours := m.ours[d.SheetID]
+			ours := m.ours[d.Key]
 			isOutdated := strings.Join(ours, "") != "" && !slices.Contains(ours, d.Score)
 			if d.IsChanged && d.CanReplace && !d.WasAccepted && isOutdated {
 				r.Fatalf("the advice is to accept a cell, but the score was never uploaded: %+v", d)
 			}
-			m.verify(r, section, d.SheetID)
-		case d.CanFill:
-			m.fillAsAdvised(r, section, d.SheetID)
+			m.verify(r, section, d.Key)
+		case d.CanWrite:
+			m.fillAsAdvised(r, section, d.Key)
 		default:
 			r.Fatalf("there is no advice for %+v", d)
 		}
@@ -65,7 +66,7 @@ func (m *platformModel) fillAsAdvised(r *rapid.T, section int, id string) {
 	file := m.download(section)
 	book, sheet := m.read(r, file)
 	var options gradebook.Options
-	preview, _ := sheet.Fill(book.Results, book.SheetOptions(options)) // m.fill reports the error
+	preview, _ := book.FillSheet(sheet, options) // m.fill reports the error
 	if strings.Contains(strings.Join(preview.Warnings, "\n"), "--replace "+id) {
 		options.Replace = []string{id}
 	}
@@ -73,12 +74,12 @@ func (m *platformModel) fillAsAdvised(r *rapid.T, section int, id string) {
 }
 
 // checkNamed checks that a fill names a student whose cell is wrong, and one whose cell is right only for a reason.
-func (m *platformModel) checkNamed(r *rapid.T, filling gradebook.Filling, id, cell, scored string) {
+func (m *platformModel) checkNamed(r *rapid.T, filling gradebook.Result, id, cell, scored string) {
 	score := strings.Trim(scored, "?")
 	isAccepted := m.isAccepted(id, cell, scored)
 	all := slices.Concat(filling.Differences, filling.Accepted, filling.Excused)
-	at := slices.IndexFunc(all, func(d gradebook.Difference) bool {
-		return strings.Contains(d.Student, platformStudents[id]) && d.Cell == cell && d.Score == score &&
+	at := slices.IndexFunc(all, func(d planreport.Difference) bool {
+		return strings.Contains(d.Student, platformStudents[id]) && d.Grade == cell && d.Score == score &&
 			(d.Why != "" || isAccepted)
 	})
 	isRight := cell == score || cell == "0" && scored == ""

@@ -15,9 +15,8 @@ import (
 
 // refusesAsOlder reports whether fill and verify refuse a sheet. They must agree, and have no other reason than its age.
 func (term *moodleTerm) refusesAsOlder(text []byte) bool {
-	options := term.book.SheetOptions(gradebook.Options{})
-	_, err := term.read(text).Fill(term.book.Results, options)
-	_, verifyErr := term.read(text).Verify(term.book.Results, options)
+	_, err := term.book.FillSheet(term.read(text), gradebook.Options{})
+	_, verifyErr := term.book.FillSheet(term.read(text), gradebook.Options{Verify: true})
 	if (err == nil) != (verifyErr == nil) || err != nil && !strings.Contains(err.Error(), "is older than") {
 		term.t.Fatalf("fill: %v; verify: %v", err, verifyErr)
 	}

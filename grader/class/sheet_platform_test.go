@@ -11,7 +11,7 @@ import (
 	"pgregory.net/rapid"
 
 	"isrgrade/grader/class/assessment"
-	"isrgrade/grader/class/gradebook"
+	"isrgrade/grader/class/planreport"
 	"isrgrade/grader/result"
 )
 
@@ -157,14 +157,14 @@ func (m *platformModel) handIn(id, program string) {
 }
 
 // checkAcceptedBefore checks the differences of a sheet with the given cells.
-func (m *platformModel) checkAcceptedBefore(r *rapid.T, differences []gradebook.Difference, cells map[string]string) {
+func (m *platformModel) checkAcceptedBefore(r *rapid.T, differences []planreport.Difference, cells map[string]string) {
 	for id, cell := range cells {
 		if m.lastAccepted[id][0] != cell {
 			delete(m.lastAccepted, id)
 		}
 	}
 	for _, d := range differences {
-		last, found := m.lastAccepted[d.SheetID]
+		last, found := m.lastAccepted[d.Key]
 		hasMoved := found && last[1] != d.Score
 		if d.WasAccepted && !(hasMoved && d.PlatformMayBeRight) || d.IsChanged && hasMoved && !d.WasAccepted {
 			r.Fatalf("the cell and the score that were last accepted are %q, and the row is %+v", last, d)
@@ -172,14 +172,14 @@ func (m *platformModel) checkAcceptedBefore(r *rapid.T, differences []gradebook.
 	}
 }
 
-func (m *platformModel) checkTwoDeductions(r *rapid.T, book Grades, rows []gradebook.Difference) {
+func (m *platformModel) checkTwoDeductions(r *rapid.T, book Grades, rows []planreport.Difference) {
 	for _, d := range rows {
 		var want result.Points
 		isSure := true
 		at := slices.IndexFunc(book.Results, func(graded assessment.Assessment) bool { return graded.ID == d.ID })
 		if deduct := book.store.Commands[d.ID].Adjustment.Deduct; deduct != nil && at >= 0 && m.hasLatePolicy(d.ID) {
 			want = *deduct
-			isSure = d.IsChanged && d.Cell == (book.Results[at].Score()-1000).String()
+			isSure = d.IsChanged && d.Grade == (book.Results[at].Score()-1000).String()
 		}
 		if d.LateDeduction != want && (isSure || d.LateDeduction != 0) {
 			r.Fatalf("want a warning of the deduction %s: %+v", want, d)

@@ -18,6 +18,7 @@ import (
 	"isrgrade/grader/class/folder"
 	"isrgrade/grader/class/gradebook"
 	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/planreport"
 	"isrgrade/grader/class/refusal"
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
@@ -176,10 +177,10 @@ func (m *platformModel) fillOld(r *rapid.T, file download, options gradebook.Opt
 // fill does what "grades fill --write" does, and returns the file of --write-changes.
 func (m *platformModel) fill(r *rapid.T, file download, options gradebook.Options) download {
 	book, sheet := m.read(r, file)
-	filling, err := sheet.Fill(book.Results, book.SheetOptions(options))
+	filling, err := book.FillSheet(sheet, options)
 	onlyChanges := options
 	onlyChanges.OnlyChanges = true
-	changes, changesErr := sheet.Fill(book.Results, book.SheetOptions(onlyChanges))
+	changes, changesErr := book.FillSheet(sheet, onlyChanges)
 	if filling.Doubts != nil {
 		return m.confirm(r, file, options, filling)
 	}
@@ -230,7 +231,7 @@ func (m *platformModel) fill(r *rapid.T, file download, options gradebook.Option
 
 // confirm repeats a fill that has written nothing, with the --replace that it asks for.
 func (m *platformModel) confirm(
-	r *rapid.T, file download, options gradebook.Options, doubted gradebook.Filling,
+	r *rapid.T, file download, options gradebook.Options, doubted gradebook.Result,
 ) download {
 	if doubted.Text != nil {
 		r.Fatalf("a file is written despite %+v", doubted.Doubts)
@@ -248,20 +249,20 @@ func (m *platformModel) confirm(
 }
 
 // verify does what "grades verify" does with a fresh download, and returns the differences.
-func (m *platformModel) verify(r *rapid.T, section int, accept ...string) []gradebook.Difference {
+func (m *platformModel) verify(r *rapid.T, section int, accept ...string) []planreport.Difference {
 	file := m.download(section)
 	book, sheet := m.read(r, file)
-	verified, err := sheet.Verify(book.Results, book.SheetOptions(gradebook.Options{Accept: accept}))
+	verified, err := book.FillSheet(sheet, gradebook.Options{Verify: true, Accept: accept})
 	if err := errors.Join(err, book.RememberVerified(verified, findTrack)); err != nil {
 		r.Fatal(err)
 	}
-	differences, scores := slices.DeleteFunc(verified.Differences, func(d gradebook.Difference) bool { return d.NoRow }), m.scores(r)
+	differences, scores := slices.DeleteFunc(verified.Differences, func(d planreport.Difference) bool { return d.IsUnmatched }), m.scores(r)
 	isSet := func(id string) bool {
 		isSet := func(r assessment.Assessment) bool { return r.ID == id && r.PointsSet }
 		return slices.ContainsFunc(book.Results, isSet)
 	}
 	for id, cell := range file.cells() {
-		at := slices.IndexFunc(differences, func(d gradebook.Difference) bool { return d.ID == id })
+		at := slices.IndexFunc(differences, func(d planreport.Difference) bool { return d.ID == id })
 		_, isWaiting := m.waiting[id]
 		if slices.Contains(accept, id) {
 			m.accepted[id] = [2]string{cell, strings.Trim(scores[id], "?")}

@@ -10,10 +10,10 @@ import (
 )
 
 // namedIn returns the students whose rows a fill or a verify has named.
-func namedIn(filling gradebook.Filling) (ids []string) {
+func namedIn(filling gradebook.Result) (ids []string) {
 	for _, d := range filling.Differences {
-		if !d.NoRow {
-			ids = append(ids, d.SheetID)
+		if !d.IsUnmatched {
+			ids = append(ids, d.Key)
 		}
 	}
 	return ids
@@ -21,15 +21,15 @@ func namedIn(filling gradebook.Filling) (ids []string) {
 
 // checkFilled is called after the upload of a fresh sheet. It checks that fill has left the held students alone, and
 // that verify now fails for exactly those whom fill has named.
-func (m *termModel) checkFilled(filled gradebook.Filling) {
+func (m *termModel) checkFilled(filled gradebook.Result) {
 	for _, d := range filled.Differences {
-		isOwn := func(c gradebook.Change) bool { return strings.HasSuffix(c.Student, d.SheetID) }
+		isOwn := func(c gradebook.Change) bool { return strings.HasSuffix(c.Student, d.Key) }
 		if d.Hold != nil && slices.ContainsFunc(filled.Changes, isOwn) {
 			m.Fatalf("the cell of a held student is written: %+v", d)
 		}
 	}
 	term := m.open()
-	verified, err := term.read(m.fresh().sheet).Verify(term.book.Results, term.book.SheetOptions(gradebook.Options{}))
+	verified, err := term.book.FillSheet(term.read(m.fresh().sheet), gradebook.Options{Verify: true})
 	m.must(err)
 	if !slices.Equal(namedIn(filled), namedIn(verified)) {
 		m.Fatalf("fill has named %+v\nand verify names %+v", filled.Differences, verified.Differences)
@@ -40,7 +40,7 @@ func (m *termModel) checkFilled(filled gradebook.Filling) {
 func (m *termModel) acceptHolds() {
 	heldWithScore := func() (ids []string) {
 		term := m.open()
-		preview, err := term.read(m.fresh().sheet).Fill(term.book.Results, term.book.SheetOptions(gradebook.Options{}))
+		preview, err := term.book.FillSheet(term.read(m.fresh().sheet), gradebook.Options{})
 		m.must(errors.Join(err, term.book.RememberPreview(preview, findTrack)))
 		for _, d := range preview.Differences {
 			if d.Hold != nil && d.Score != "" {

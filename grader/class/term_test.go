@@ -11,6 +11,7 @@ import (
 
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/gradebook"
+	"isrgrade/grader/class/planreport"
 	"isrgrade/grader/class/refusal"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
@@ -121,7 +122,7 @@ func (m *termModel) open() *moodleTerm {
 
 func (m *termModel) fillAndUpload(d snapshot) {
 	term := m.open()
-	if _, err := term.read(d.sheet).Verify(term.book.Results, term.book.SheetOptions(gradebook.Options{})); err != nil {
+	if _, err := term.book.FillSheet(term.read(d.sheet), gradebook.Options{Verify: true}); err != nil {
 		return // it is an older one; verify shows that a fresh one is never refused
 	}
 	m.platform.noteRead(d)
@@ -160,15 +161,14 @@ func (m *termModel) verify(accepted ...string) int {
 	m.Log("verify, accepting", accepted)
 	term, fresh := m.open(), m.fresh()
 	m.platform.noteRead(fresh)
-	options := term.book.SheetOptions(gradebook.Options{Accept: accepted})
-	verified, err := term.read(fresh.sheet).Verify(term.book.Results, options)
+	verified, err := term.book.FillSheet(term.read(fresh.sheet), gradebook.Options{Verify: true, Accept: accepted})
 	m.must(errors.Join(err, term.book.RememberVerified(verified, findTrack)))
 	for _, id := range accepted {
 		m.decided[id] = fresh.versions[id]
 	}
 	for id, newest := range fresh.versions {
 		grade := m.platform.gradeOf(id)
-		isNamed := slices.ContainsFunc(verified.Differences, func(d gradebook.Difference) bool { return d.SheetID == id })
+		isNamed := slices.ContainsFunc(verified.Differences, func(d planreport.Difference) bool { return d.Key == id })
 		belongsToNewest := grade == max(0, m.earned[newest%3]-m.deducted[id]).String()
 		if grade != "" && !isNamed && !belongsToNewest && m.decided[id] != newest && !m.platform.isException(id, newest) {
 			m.Fatalf("%s has %s, but the newest version, %d, earns %s", id, grade, newest, m.earned[newest%3])

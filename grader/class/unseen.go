@@ -18,7 +18,7 @@ import (
 // of submissions is therefore compared with what the last run saw there.
 
 // FindUnseen looks for submissions that have arrived or changed since the last run, and checks whether those of refused
-// batches are still there, for [Grades.SheetOptions]. It skips the paths in except, which are the instructor's own
+// batches are still there, for [Grades.Class]. It skips the paths in except, which are the instructor's own
 // files. It finds nothing in a folder or archive that is gone, or is closed to this user.
 func (b *Grades) FindUnseen(except []string) error {
 	except = b.ownFiles(except)

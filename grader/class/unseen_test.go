@@ -36,8 +36,8 @@ func TestWorkThatNoRunHasSeenGetsNoZeroAndStopsVerify(t *testing.T) {
 			}
 			book, err := ReadGrades(class.plan.Out)
 			findErr := book.FindUnseen([]string{filepath.Join(class.dir, "own.sh")})
-			filled, fillErr := sheet.Fill(book.Results, book.SheetOptions(gradebook.Options{ZeroMissing: true}))
-			verified, verifyErr := sheet.Verify(book.Results, book.SheetOptions(gradebook.Options{}))
+			filled, fillErr := book.FillSheet(sheet, gradebook.Options{ZeroMissing: true})
+			verified, verifyErr := book.FillSheet(sheet, gradebook.Options{Verify: true})
 			if err := errors.Join(removeErr, err, findErr, fillErr, verifyErr); err != nil {
 				t.Fatal(err)
 			}
@@ -46,7 +46,7 @@ func TestWorkThatNoRunHasSeenGetsNoZeroAndStopsVerify(t *testing.T) {
 				zeros = append(zeros, change.Student)
 			}
 			for _, d := range verified.Differences {
-				named = append(named, d.SheetID)
+				named = append(named, d.Key)
 			}
 			if strings.Join(zeros, " ") != test.zeros || strings.Join(named, " ") != test.named {
 				t.Errorf("%q get 0, and verify names %q; want %q and %q", zeros, named, test.zeros, test.named)

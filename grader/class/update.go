@@ -11,11 +11,13 @@ import (
 	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/gradebook"
+	"isrgrade/grader/class/gradeplan"
 	"isrgrade/grader/class/journal"
 	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/internal/intake/downloadname"
 	"isrgrade/grader/result"
+	"isrgrade/internal/inputfile"
 	"isrgrade/internal/textfmt"
 )
 
@@ -68,10 +70,10 @@ func (u *update) observeRoster() error {
 	}
 	submissions := toStored(s.class)
 	absentID := absentIDFunc(submissions, toStored(roster.missingSubmissions(s.plan.Roster)))
-	seen, err := gradebook.Observe(roster.source.File, roster.source.Content, submissions,
-		gradebook.Options{Known: s.store.Rows, AbsentID: absentID})
+	class := gradeplan.ClassWork{Ungraded: submissions, AbsentID: absentID}
+	seen, err := gradebook.Observe(roster.source.File, roster.source.Content, class, s.store.Rows)
 	// An older worksheet still names the students, so the run goes on without its dates.
-	if older, ok := errors.AsType[*gradebook.Error](err); ok {
+	if older, ok := errors.AsType[*inputfile.Error](err); ok {
 		u.olderRoster = older.Error()
 		return nil
 	}

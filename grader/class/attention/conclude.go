@@ -77,7 +77,7 @@ func isClosed(key string, holds bool, outcome decision.Outcome) bool {
 
 // ConcludeWith returns the conclusion about each student, by id, once a new sheet is read. The entries are all that the
 // sheet and the folders of submissions show of its students' other work.
-func (class Index) ConcludeWith(sheet []uploaded.Row, entries []decision.Entry) map[string]Conclusion {
+func (class Index) ConcludeWith(sheet []uploaded.Row, entries []decision.Entry) Conclusions {
 	inSheet := map[string]bool{}
 	for _, row := range sheet {
 		inSheet[row.ID] = true
@@ -92,7 +92,7 @@ func (class Index) ConcludeWith(sheet []uploaded.Row, entries []decision.Entry) 
 	earlier := slices.DeleteFunc(slices.Clone(known.SheetEntries), func(e decision.Entry) bool { return inSheet[e.ID] })
 	known.SheetEntries = append(earlier, entries...)
 	class.Notices.Refused = nil
-	all := map[string]Conclusion{}
+	all := Conclusions{}
 	for _, r := range Records(class) {
 		all[r.ID] = Conclude(*r)
 	}

@@ -86,8 +86,8 @@ func (s Sheets) With(sheet Sheet, scores []uploaded.Score) Sheets {
 			sheet.Rows[i] = uploaded.Row{Student: row.Student, Submission: row.Submission, Snapshot: row.Snapshot}
 			sheet.Rows[i].Export = row.Export
 			sheet.Rows[i].HasRosterZero = row.HasRosterZero && sheet.Output != ""
-			if row.Typed != nil {
-				sheet.Rows[i].Typed = row.Typed
+			if row.Manual != nil {
+				sheet.Rows[i].Manual = row.Manual
 				sheet.Rows[i].Column = row.Column
 			}
 		}

@@ -1,11 +1,13 @@
 package decision
 
 import (
+	"cmp"
 	"fmt"
 	"path/filepath"
 	"strings"
 
 	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/uploaded"
 )
 
 // This file describes work that may have to count in place of a student's graded files.
@@ -56,6 +58,14 @@ func OneOfSeveral(id string, all []string) Entry {
 func NamedBy(id, unmatched string) Entry {
 	entry := Entry{Kind: KindNamed, ID: id, Detail: unmatched, Submissions: []string{unmatched}}
 	return entry.Saying(Message{Problem: "the unmatched submission " + unmatched + " may be theirs"})
+}
+
+// NotDownloaded returns the entry for a student of whom the platform has a version of the work that no download had.
+// Unless the student has a score to accept, no decision settles it.
+func NotDownloaded(version string, hasScore bool) Entry {
+	entry := Entry{Kind: KindNotDownloaded, Detail: cmp.Or(version, "no date"), Stays: !hasScore}
+	const problem = "the platform has a submission that was not graded"
+	return entry.Saying(Message{Problem: problem, Advice: uploaded.DownloadAgain})
 }
 
 // KindOf returns the kind of the entry with the given key.

@@ -45,7 +45,7 @@ func TestAFirstFillStopsAtAColumnOfOtherGrades(t *testing.T) {
 			if test.want != "" && string(got.Text) != labSheet(test.want) {
 				t.Errorf("wrote %q, with the doubts %+v; want the cells %s", got.Text, got.Doubts, test.want)
 			}
-			if test.want == "" && (got.Text != nil || !strings.Contains(got.Doubts[0].Want, `"Exam (2)"`)) {
+			if test.want == "" && (got.Text != nil || !strings.Contains(got.Doubts[0].Remedy, `"Exam (2)"`)) {
 				t.Errorf("wrote %q, with the doubts %+v; want a refusal that names Exam", got.Text, got.Doubts)
 			}
 		})
@@ -130,7 +130,7 @@ func TestAllLeavesOutAnEmptyCellThatStandsForAGrade(t *testing.T) {
 		{"it has this score", situation{reopened: true, base: []string{"80"}}, false},
 		{"a later export has a grade", situation{readBefore: []string{plainSheet, "x"}, typedBefore: "95"}, false},
 	} {
-		if got := test.given.run(t).partOfAll["5"]; got != test.want {
+		if got := test.given.run(t).All.Scores["5"]; got != test.want {
 			t.Errorf("%s: all covers the cell: %t", test.name, got)
 		}
 	}

@@ -6,7 +6,6 @@ import (
 
 	"isrgrade/grader/class/gradesheet"
 	"isrgrade/grader/class/uploaded"
-	"isrgrade/grader/internal/table"
 	"isrgrade/grader/result"
 )
 
@@ -32,8 +31,8 @@ func decimalsOf(number string) int {
 	return len(fraction)
 }
 
-func (f *filler) grade(cell string) uploaded.Grade {
-	grade := uploaded.Grade{Max: f.sheetMax.points, Step: f.step}
+func (c *column) grade(cell string) uploaded.Grade {
+	grade := uploaded.Grade{Max: c.max.points, Step: c.step}
 	cell = gradeIn(cell)
 	if points, isNumber := parsePoints(cell); isNumber {
 		grade.Points = &points
@@ -43,25 +42,17 @@ func (f *filler) grade(cell string) uploaded.Grade {
 	return grade
 }
 
-func (f *filler) hasGrade(row table.Row) bool { return f.grade(row.Text(f.column)).Points != nil }
-
-// hasPoints reports whether a row already has the given points. It compares numbers at the sheet's precision, so "7.5"
-// equals "7,50".
-func (f *filler) hasPoints(row table.Row, points string) bool {
-	wanted, _ := parsePoints(points)
-	return f.hasGrade(row) && f.grade(row.Text(f.column)).Agrees(wanted, f.sheetMax.points)
-}
-
-func (f *filler) formatPoints(score result.Points) string {
-	if f.sheetMax.decimalComma {
+func (c *column) formatPoints(score result.Points) string {
+	if c.max.decimalComma {
 		return strings.Replace(score.String(), ".", ",", 1)
 	}
 	return score.String()
 }
 
 // pointsCell returns points as a CSV cell. Blackboard's documentation asks for quotes, which its downloads have too.
-func (f *filler) pointsCell(points string) string {
-	if f.platform == blackboard && f.sheet.text[f.sheet.list.Header.Cells[f.column].Start] == '"' {
+func (c *column) pointsCell(score result.Points) string {
+	points := c.formatPoints(score)
+	if c.platform == blackboard && c.text[c.list.Header.Cells[c.at].Start] == '"' {
 		return quoted(points)
 	}
 	return csvCell(points)

@@ -35,11 +35,11 @@ func (s *Sheet) takesPoints(at int) bool {
 		gradesheet.NormalizeTitle(header) == "grade" || at == s.list.Worksheet.GradeColumn
 }
 
-// idOfColumn returns the name under which an output folder remembers the grades of a column: the platform's id if the
+// idOf returns the name under which an output folder remembers the grades of a column: the platform's id if the
 // header has one, and otherwise its title. Moodle's worksheet has only one such column, whose title is translated.
-func (f *filler) idOfColumn(at int) string {
-	header := f.sheet.list.Header.Text(at)
-	if id := headerID.FindString(header); id != "" || f.filling.IsMoodle {
+func (c *column) idOf(at int) string {
+	header := c.list.Header.Text(at)
+	if id := headerID.FindString(header); id != "" || c.platform == moodle {
 		return strings.Trim(id, " (|)")
 	}
 	return gradesheet.NormalizeTitle(assignmentName(header))
@@ -77,15 +77,15 @@ func (s *Sheet) findColumn(name string) (int, error) {
 	case len(matching) == 1:
 		return slices.Index(headers, matching[0]), nil
 	case len(matching) > 1 && name != "" && matching[0] != matching[1]:
-		return 0, &Error{s.file, line, fmt.Sprintf("%d columns are called %q", len(matching), name), "name one of " + textfmt.QuoteAll(matching)}
+		return 0, s.errorAt(line, fmt.Sprintf("%d columns are called %q", len(matching), name), "name one of "+textfmt.QuoteAll(matching))
 	case len(matching) > 1 && name != "":
-		return 0, &Error{s.file, line, fmt.Sprintf("%d columns are called %q", len(matching), name), "give a sheet with only one such column"}
+		return 0, s.errorAt(line, fmt.Sprintf("%d columns are called %q", len(matching), name), "give a sheet with only one such column")
 	case len(matching) > 1:
-		return 0, &Error{s.file, line, "several columns could hold the points: " + textfmt.QuoteAll(matching), "name one with --column"}
+		return 0, s.errorAt(line, "several columns could hold the points: "+textfmt.QuoteAll(matching), "name one with --column")
 	case name != "":
-		return 0, &Error{s.file, line, fmt.Sprintf("no column for points is called %q", name), "there are " + textfmt.QuoteAll(candidates)}
+		return 0, s.errorAt(line, fmt.Sprintf("no column for points is called %q", name), "there are "+textfmt.QuoteAll(candidates))
 	default:
-		return 0, &Error{s.file, line, "no column is recognizably for points", "name one with --column; there are " + textfmt.QuoteAll(candidates)}
+		return 0, s.errorAt(line, "no column is recognizably for points", "name one with --column; there are "+textfmt.QuoteAll(candidates))
 	}
 }
 
@@ -116,8 +116,8 @@ func (s *Sheet) checkLanguage(results []assessment.Assessment) error {
 	if !fromMoodle || word == "" || strings.EqualFold(word, "Participant") || s.list.Worksheet.GradeColumn >= 0 {
 		return nil
 	}
-	return &Error{s.file, s.list.Header.Line, fmt.Sprintf("the worksheet is in a language that isrgrade does not read (%q)", word),
-		"set Moodle's language to English and download it again"}
+	return s.errorAt(s.list.Header.Line, fmt.Sprintf("the worksheet is in a language that isrgrade does not read (%q)", word),
+		"set Moodle's language to English and download it again")
 }
 
 // maximum is a column's maximum points and its decimal separator.
@@ -150,7 +150,7 @@ func (s *Sheet) findMaximum(at int) (maximum, error) {
 			return maximum{points, strings.Contains(text, ",") || s.hasCommas(at), text}, nil
 		}
 		if err == nil {
-			err = &Error{s.file, row.Line, fmt.Sprintf("the maximum points are not a number: %q", text), "name a column that takes points; a scale or a total does not"}
+			err = s.errorAt(row.Line, fmt.Sprintf("the maximum points are not a number: %q", text), "name a column that takes points; a scale or a total does not")
 		}
 	}
 	return maximum{decimalComma: s.hasCommas(at)}, err
@@ -168,10 +168,10 @@ func (s *Sheet) checkPointsPossible(at int, results []assessment.Assessment) err
 	row, title, want := s.list.Rows[index], s.list.Header.Text(at), results[scored].MaxScore
 	remedy := fmt.Sprintf("set the assignment's points to %s in Canvas, and export the gradebook again", want)
 	if row.Text(at) == "" && canvasHeader.MatchString(title) {
-		return &Error{s.file, row.Line, fmt.Sprintf(`%q has no maximum: its "Points Possible" is empty`, title), remedy}
+		return s.errorAt(row.Line, fmt.Sprintf(`%q has no maximum: its "Points Possible" is empty`, title), remedy)
 	}
 	if points, isNumber := parsePoints(row.Text(at)); isNumber && points == 0 {
-		return &Error{s.file, row.Line, fmt.Sprintf("the sheet gives at most 0 points and the results at most %s", want), remedy}
+		return s.errorAt(row.Line, fmt.Sprintf("the sheet gives at most 0 points and the results at most %s", want), remedy)
 	}
 	return nil
 }

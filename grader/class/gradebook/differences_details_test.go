@@ -4,13 +4,15 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"isrgrade/grader/class/planreport"
 )
 
-func first(f Filling) Difference {
+func first(f Result) planreport.Difference {
 	if all := slices.Concat(f.Differences, f.Accepted); len(all) > 0 {
 		return all[0]
 	}
-	return Difference{}
+	return planreport.Difference{}
 }
 
 func TestWhenADifferenceOffersToSetPoints(t *testing.T) {
@@ -53,7 +55,7 @@ func TestWhichEarlierGradeADifferenceNames(t *testing.T) {
 		{"an old grade is unchanged", situation{cell: "70", base: []string{"70"}, verify: true}, ""},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			if got := first(test.given.run(t)).Known; got != test.want {
+			if got := first(test.given.run(t)).Before; got != test.want {
 				t.Errorf("earlier grade: got %q, want %q", got, test.want)
 			}
 		})
@@ -163,7 +165,7 @@ func TestWhenAnUploadToMoodleUsesAnAttempt(t *testing.T) {
 		{"a first attempt is filled", situation{sheet: inMoodle}, false},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			if got := test.given.run(t).FilledAttempts != nil; got != test.want {
+			if got := test.given.run(t).UsedAttempts != nil; got != test.want {
 				t.Errorf("lists a filled attempt: got %t, want %t", got, test.want)
 			}
 		})

@@ -5,15 +5,16 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/planreport"
 	"isrgrade/grader/result"
 )
 
 // remedies returns what the instructor is offered for Ann's cell, or else the list that has her.
-func remedies(f Filling) string {
-	d := first(Filling{Differences: f.Differences})
+func remedies(f Result) string {
+	d := append(f.Differences, planreport.Difference{})[0]
 	var words []string
 	for word, applies := range map[string]bool{
-		"fill": d.CanFill, "accept": d.PlatformMayBeRight, "replace": d.CanReplace, "decide": d.Hold != nil,
+		"fill": d.CanWrite, "accept": d.PlatformMayBeRight, "replace": d.CanReplace, "decide": d.Hold != nil,
 		"excused": f.Excused != nil, "reopened": f.Reopened != nil, "accepted": f.Accepted != nil,
 	} {
 		if applies {

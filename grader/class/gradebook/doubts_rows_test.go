@@ -68,7 +68,7 @@ func TestAColumnFullOfOtherGradesRaisesOneDoubt(t *testing.T) {
 			m.fill(t, header+"5,,\n6,,\n7,,\n", Options{Column: "Lab"}, results...)
 		}
 		sheet := sheetOf(t, header+"7,,"+test.cell+"\n5,,40\n6,,50\n")
-		got, err := sheet.process(results, alone(results, Options{Column: "Exam", Known: m.known}), test.verify)
+		got, err := sheet.planAlone(results, Options{Column: "Exam", Rows: m.known}, test.verify)
 		if err != nil || len(got.Doubts) != test.doubts || strings.Join(got.ToOverwrite, ",") != test.overwrites {
 			t.Errorf("%s: doubts %+v, and would overwrite %q (%v)", test.name, got.Doubts, got.ToOverwrite, err)
 		}

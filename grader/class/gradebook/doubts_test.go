@@ -7,6 +7,7 @@ import (
 
 	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/planreport"
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/class/uploaded"
 )
@@ -17,15 +18,15 @@ type term struct {
 	read  []string
 }
 
-func (m *term) fill(t *testing.T, text string, options Options, results ...assessment.Assessment) Filling {
+func (m *term) fill(t *testing.T, text string, options Options, results ...assessment.Assessment) Result {
 	t.Helper()
-	options.Known, options.ReadBefore = m.known, m.read
+	options.Rows, options.ReadBefore = m.known, m.read
 	filling := fillWith(t, text, options, results...)
 	if filling.Doubts == nil {
-		m.known = m.known.With(filling.Rows)
+		m.known = m.known.With(filling.Record.Rows)
 	}
-	if !slices.Contains(m.read, filling.Digest) {
-		m.read = append(m.read, filling.Digest)
+	if !slices.Contains(m.read, filling.Record.Digest) {
+		m.read = append(m.read, filling.Record.Digest)
 	}
 	return filling
 }
@@ -60,7 +61,7 @@ func TestResultsGoIntoASecondColumnOnlyIfConfirmed(t *testing.T) {
 				t.Errorf("wrote %q, and asks to confirm %q; want %t and %q",
 					got.Text, got.ToConfirm, test.isWritten, test.toConfirm)
 			}
-			canReplace := func(d Difference) bool { return d.CanReplace }
+			canReplace := func(d planreport.Difference) bool { return d.CanReplace }
 			if !test.isWritten && slices.ContainsFunc(got.Differences, canReplace) {
 				t.Errorf("offers to replace a grade of another assignment: %+v", got.Differences)
 			}
@@ -182,11 +183,11 @@ func TestALostSubmissionOfOneStudentIsNobodyElses(t *testing.T) {
 	} {
 		options := Options{ZeroMissing: true, Gone: []students.Person{{ID: test.id, Name: test.name, Note: "gone"}}}
 		got := fillWith(t, roster, options, resultOf("ann", 8000))
-		if !strings.Contains(got.Missing[0], test.ben) || !strings.HasSuffix(string(got.Text), test.eve) {
-			t.Errorf("%v: says %q, and wrote %q", test, got.Missing, got.Text)
+		if !strings.Contains(missingIn(got)[0], test.ben) || !strings.HasSuffix(string(got.Text), test.eve) {
+			t.Errorf("%v: says %q, and wrote %q", test, missingIn(got), got.Text)
 		}
-		if got.Entries[0].DependsOn != test.id {
-			t.Errorf("%v: Ben's entry depends on %q", test, got.Entries[0].DependsOn)
+		if got.Record.Entries[0].DependsOn != test.id {
+			t.Errorf("%v: Ben's entry depends on %q", test, got.Record.Entries[0].DependsOn)
 		}
 	}
 }

@@ -16,7 +16,7 @@ func describeBase(base uploaded.Base) string {
 		if grade.Points != nil {
 			cell = grade.Points.String()
 		}
-		if grade.IsForeign {
+		if grade.IsExternal {
 			cell = "foreign " + cell
 		}
 		cells = append(cells, cell+grade.Attempt)
@@ -88,7 +88,7 @@ func TestWhatFillRemembers(t *testing.T) {
 		},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			if got := describeBase(test.given.run(t).Rows[0].Base); got != test.want {
+			if got := describeBase(test.given.run(t).Record.Rows[0].Base); got != test.want {
 				t.Errorf("new base: got %q, want %q", got, test.want)
 			}
 		})
@@ -114,7 +114,7 @@ func TestWhenAWriteIsRememberedAsRepeated(t *testing.T) {
 		{"a new score replaces a typed grade", situation{base: []string{"70"}, cell: "95", replace: true}, false},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			if got := test.given.run(t).Rows[0].IsRepeated; got != test.want {
+			if got := test.given.run(t).Record.Rows[0].IsRepeated; got != test.want {
 				t.Errorf("is repeated: got %t, want %t", got, test.want)
 			}
 		})
@@ -142,7 +142,7 @@ func TestWhenACellIsRememberedAsTyped(t *testing.T) {
 		{"an excused student", situation{cell: "EX"}, true},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			if got := test.given.run(t).Rows[0].Typed != nil; got != test.want {
+			if got := test.given.run(t).Record.Rows[0].Manual != nil; got != test.want {
 				t.Errorf("remembers a typed grade: got %t, want %t", got, test.want)
 			}
 		})
@@ -159,7 +159,7 @@ func TestWhenAReopenedRowIsRememberedAsGraded(t *testing.T) {
 		{"the empty cell is accepted", situation{reopened: true, base: []string{"80"}, accept: true}, false},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			if got := test.given.run(t).Rows[0].Grade.Points != nil; got != test.want {
+			if got := test.given.run(t).Record.Rows[0].Grade.Points != nil; got != test.want {
 				t.Errorf("has a grade: got %t, want %t", got, test.want)
 			}
 		})
@@ -176,7 +176,7 @@ func TestOnlyTheDateOfHandedInWorkIsRemembered(t *testing.T) {
 		{"the row has no date", situation{sheet: inMoodle, handedIn: true}, 0},
 		{"an attempt was reopened", situation{sheet: inMoodle, reopened: true}, 0},
 	} {
-		if got := test.given.run(t).Rows[0].Submission.Dates; len(got) != test.want {
+		if got := test.given.run(t).Record.Rows[0].Submission.Dates; len(got) != test.want {
 			t.Errorf("%s: remembers the dates %q", test.name, got)
 		}
 	}
@@ -190,8 +190,8 @@ func TestGradesAreRememberedUnderTheSameColumnAfterItsTitleChanges(t *testing.T)
 			"ID,Grade,Maximum Grade\nParticipant 5,,100\n", "ID,Bewertung,Bestwertung\nTeilnehmer/in5,,100\n",
 		},
 	} {
-		before := fillWith(t, sheets[0], Options{}, resultOf("5", 8000)).Rows[0].Column
-		if after := fillWith(t, sheets[1], Options{}, resultOf("5", 8000)).Rows[0].Column; after != before {
+		before := fillWith(t, sheets[0], Options{}, resultOf("5", 8000)).Record.Rows[0].Column
+		if after := fillWith(t, sheets[1], Options{}, resultOf("5", 8000)).Record.Rows[0].Column; after != before {
 			t.Errorf("%s: the column is %q, and then %q", name, before, after)
 		}
 	}

@@ -190,7 +190,7 @@ func TestWhatFillLists(t *testing.T) {
 		},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			if got := len(test.given.run(t).Entries) > 0; got != test.want {
+			if got := len(test.given.run(t).Record.Entries) > 0; got != test.want {
 				t.Errorf("lists Ann: got %t, want %t", got, test.want)
 			}
 		})
@@ -209,7 +209,7 @@ func TestWhenFillOffersAZero(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			canZero := func(e decision.Entry) bool { return e.CanZero }
-			if got := slices.ContainsFunc(test.given.run(t).Entries, canZero); got != test.want {
+			if got := slices.ContainsFunc(test.given.run(t).Record.Entries, canZero); got != test.want {
 				t.Errorf("offers a zero: got %t, want %t", got, test.want)
 			}
 		})
@@ -226,7 +226,7 @@ func TestWhenFillSaysThatItWithheldAZero(t *testing.T) {
 		{"no zero was asked for", situation{absent: true, handedIn: true}, false},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			if got := strings.Contains(test.given.run(t).Missing[0], "no zero"); got != test.want {
+			if got := strings.Contains(missingIn(test.given.run(t))[0], "no zero"); got != test.want {
 				t.Errorf("mentions the zero: got %t, want %t", got, test.want)
 			}
 		})

@@ -11,6 +11,7 @@ import (
 
 	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/result"
+	"isrgrade/internal/inputfile"
 )
 
 func TestTheFileToUploadHasOnlyIDsAndOneAssignment(t *testing.T) {
@@ -165,7 +166,7 @@ func TestAWorkbookWithAColumnForPointsIsRefused(t *testing.T) {
 		if err == nil {
 			_, err = sheet.fillAlone(nil, Options{})
 		}
-		if problem, ok := errors.AsType[*Error](err); !ok || !strings.Contains(problem.Want, "CSV") {
+		if problem, ok := errors.AsType[*inputfile.Error](err); !ok || !strings.Contains(problem.Remedy, "CSV") {
 			t.Errorf("%s: the error is %v; want the advice to use CSV", header, err)
 		}
 	}
@@ -188,7 +189,7 @@ func TestWhichSheetsAreRefused(t *testing.T) {
 			sheet, err := Read("sheet.csv", []byte(test.sheet))
 			if err == nil {
 				results := []assessment.Assessment{resultOf("5", 8000)}
-				_, err = sheet.process(results, alone(results, test.options), test.verifies)
+				_, err = sheet.planAlone(results, test.options, test.verifies)
 			}
 			if (err == nil) != (test.want == "") || !strings.Contains(fmt.Sprint(err), test.want) {
 				t.Errorf("the error is %v; want %q", err, test.want)

@@ -15,6 +15,7 @@ import (
 
 	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/result"
+	"isrgrade/internal/inputfile"
 )
 
 // These Canvas and Moodle downloads contain awkward input: a byte order mark, CRLF, quotes,
@@ -39,7 +40,7 @@ func resultOf(id string, score result.Points) assessment.Assessment {
 	}
 }
 
-func fill(t *testing.T, text, column string, scale bool, results ...assessment.Assessment) Filling {
+func fill(t *testing.T, text, column string, scale bool, results ...assessment.Assessment) Result {
 	t.Helper()
 	sheet, err := Read("sheet.csv", []byte(text))
 	if err != nil {
@@ -61,8 +62,8 @@ func TestOnlyTheCellsOfTheColumnChange(t *testing.T) {
 	if filling.Same != 1 || len(filling.Changes) != 1 || filling.Changes[0] != (Change{3, "501", "name of 501", "", "87.5"}) {
 		t.Errorf("Changes = %+v, Same = %d; want one of each", filling.Changes, filling.Same)
 	}
-	if !slices.Equal(filling.Unknown, []string{"name of 777 (777)"}) || !slices.Equal(filling.Missing, []string{"Excused (503)"}) {
-		t.Errorf("unmatched: %q and %q; want 777, and those without a submission", filling.Unknown, filling.Missing)
+	if !slices.Equal(unknownIn(filling), []string{"name of 777 (777)"}) || !slices.Equal(missingIn(filling), []string{"Excused (503)"}) {
+		t.Errorf("unmatched: %q and %q; want 777, and those without a submission", unknownIn(filling), missingIn(filling))
 	}
 }
 
@@ -93,7 +94,7 @@ func TestStudentsAreFoundByIDThenLoginThenAddress(t *testing.T) {
 	} {
 		filling := fill(t, test.sheet, map[bool]string{true: "Grade", false: "Replication (123)"}[test.sheet == moodleSheet], false, test.result)
 		switch {
-		case test.line == 0 && (len(filling.Changes) > 0 || len(filling.Unknown) != 1):
+		case test.line == 0 && (len(filling.Changes) > 0 || len(unknownIn(filling)) != 1):
 			t.Errorf("%s: changed %+v; want nothing", test.why, filling.Changes)
 		case test.line > 0 && (len(filling.Changes) != 1 || filling.Changes[0].Line != test.line):
 			t.Errorf("%s: changed %+v; want line %d", test.why, filling.Changes, test.line)
@@ -105,8 +106,8 @@ func TestEveryMemberOfAGroupGetsItsPoints(t *testing.T) {
 	group := resultOf("submission_7", 5000)
 	group.Members = []string{"501", "502", "gone"}
 	filling := fill(t, moodleSheet, "", false, group)
-	if len(filling.Changes) != 2 || len(filling.Unknown) != 1 {
-		t.Errorf("Changes = %+v, Unknown = %q; want two rows, and the third member", filling.Changes, filling.Unknown)
+	if len(filling.Changes) != 2 || len(unknownIn(filling)) != 1 {
+		t.Errorf("Changes = %+v, Unknown = %q; want two rows, and the third member", filling.Changes, unknownIn(filling))
 	}
 }
 
@@ -126,8 +127,8 @@ func TestUncertainScoresAreReportedAndNotFilled(t *testing.T) {
 		{"a word in the cell", "EX", []assessment.Assessment{resultOf("503", 100)}},
 	} {
 		filling := fill(t, canvasSheet, "Replication (123)", false, test.results...)
-		if string(filling.Text) != canvasSheet || len(filling.Unsure) != 1 || !strings.Contains(filling.Unsure[0].Why, test.wantWhy) {
-			t.Errorf("%s: unsure %+v, changed %+v; want nothing filled in, and the reason", test.why, filling.Unsure, filling.Changes)
+		if string(filling.Text) != canvasSheet || len(unfilledIn(filling)) != 1 || !strings.Contains(unfilledIn(filling)[0].Why, test.wantWhy) {
+			t.Errorf("%s: unsure %+v, changed %+v; want nothing filled in, and the reason", test.why, unfilledIn(filling), filling.Changes)
 		}
 	}
 }
@@ -145,7 +146,7 @@ func isRefusedOrConverted(t *testing.T, ten string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	var wrong *Error
+	var wrong *inputfile.Error
 	_, err = sheet.fillAlone([]assessment.Assessment{resultOf("501", 8750)}, Options{})
 	if !errors.As(err, &wrong) || !strings.Contains(err.Error(), "--scale") {
 		t.Errorf("the error is %v; want one that names --scale", err)
@@ -175,7 +176,7 @@ func TestASheetThatCannotBeFilledIsOneClearError(t *testing.T) {
 			_, err = sheet.fillAlone([]assessment.Assessment{resultOf("7", 100), resultOf("501", 100)},
 				Options{Column: test.column})
 		}
-		var wrong *Error
+		var wrong *inputfile.Error
 		if !errors.As(err, &wrong) || !strings.Contains(err.Error(), test.want) {
 			t.Errorf("%s: the error is %v; want one with %q", test.why, err, test.want)
 		}

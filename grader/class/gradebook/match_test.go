@@ -45,8 +45,8 @@ func TestPointsGoToTheRightRows(t *testing.T) {
 			for _, one := range filling.Changes {
 				lines = append(lines, one.Line)
 			}
-			if !slices.Equal(lines, test.lines) || (len(filling.Unknown) == 0) != (len(lines) > 0) {
-				t.Errorf("lines %v are filled, unknown %q; want %v", lines, filling.Unknown, test.lines)
+			if !slices.Equal(lines, test.lines) || (len(unknownIn(filling)) == 0) != (len(lines) > 0) {
+				t.Errorf("lines %v are filled, unknown %q; want %v", lines, unknownIn(filling), test.lines)
 			}
 		})
 	}

@@ -5,7 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/decision"
 )
 
@@ -23,17 +22,17 @@ func TestWhatIsSaidOfAZeroInARowWithoutASubmission(t *testing.T) {
 	} {
 		test.given.sheet, test.given.absent = inMoodle, true
 		got := test.given.run(t)
-		isNoted := strings.Contains(got.Missing[0], "the grade is 0")
-		isAdvised := strings.Contains(fmt.Sprint(got.Entries), "still has time")
+		isNoted := strings.Contains(missingIn(got)[0], "the grade is 0")
+		isAdvised := strings.Contains(fmt.Sprint(got.Record.Entries), "still has time")
 		isListed := entryOfKind(got, decision.KindNoSubmission) != nil
 		if isListed != test.isListed || isNoted != test.hasTime || isAdvised != test.hasTime {
-			t.Errorf("%s: got %q, with the entries %+v", test.name, got.Missing, got.Entries)
+			t.Errorf("%s: got %q, with the entries %+v", test.name, missingIn(got), got.Record.Entries)
 		}
 	}
 }
 
-func entryOfKind(f Filling, kind decision.EntryKind) *decision.Entry {
-	for _, entry := range f.Entries {
+func entryOfKind(f Result, kind decision.EntryKind) *decision.Entry {
+	for _, entry := range f.Record.Entries {
 		if entry.Kind == kind {
 			return &entry
 		}
@@ -59,18 +58,6 @@ func TestOnlyAnExtensionOfAnEmptyRowLeavesItsEntryTheSame(t *testing.T) {
 		got := entryOfKind(test.given.run(t), decision.KindNoSubmission)
 		if got == nil || (got.Detail == "") != test.want {
 			t.Errorf("%s: got %+v", test.name, got)
-		}
-	}
-}
-
-func TestASecondSubmissionHoldsItsAuthorButNotAGroup(t *testing.T) {
-	for rows, want := range map[int]bool{1: true, 2: false} {
-		f := &filler{
-			conclusions: map[string]attention.Conclusion{"5": {Hold: attention.Hold{{IsOneOfSeveral: true}}}},
-			rowCounts:   map[string]int{"5": rows},
-		}
-		if got := f.holdOf([]string{"5"}); (got != nil) != want {
-			t.Errorf("a submission with %d rows has the hold %+v", rows, got)
 		}
 	}
 }

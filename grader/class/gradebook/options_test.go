@@ -10,7 +10,7 @@ import (
 	"isrgrade/grader/result"
 )
 
-func fillWith(t *testing.T, text string, options Options, results ...assessment.Assessment) Filling {
+func fillWith(t *testing.T, text string, options Options, results ...assessment.Assessment) Result {
 	t.Helper()
 	sheet, err := Read("sheet.csv", []byte(text))
 	if err != nil {
@@ -59,8 +59,8 @@ func TestCellsThatMoodleWouldSkipAreListed(t *testing.T) {
 		{"Identifier,Full name,Grade,Maximum grade\nParticipant 5,Ann Ash,,100.00\n", "maximum is 100", 10500},
 	} {
 		filling := fillWith(t, test.sheet, Options{}, fromMoodle("Ann Ash", "5", test.score))
-		if string(filling.Text) != test.sheet || len(filling.Unsure) != 1 || !strings.Contains(filling.Unsure[0].Why, test.why) {
-			t.Errorf("%q becomes %q with %+v; want it unchanged, and %q", test.sheet, filling.Text, filling.Unsure, test.why)
+		if string(filling.Text) != test.sheet || len(unfilledIn(filling)) != 1 || !strings.Contains(unfilledIn(filling)[0].Why, test.why) {
+			t.Errorf("%q becomes %q with %+v; want it unchanged, and %q", test.sheet, filling.Text, unfilledIn(filling), test.why)
 		}
 	}
 }

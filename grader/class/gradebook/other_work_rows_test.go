@@ -12,7 +12,7 @@ import (
 )
 
 // changesOf lists the new cells of a filled sheet.
-func changesOf(filling Filling) string {
+func changesOf(filling Result) string {
 	var changes []string
 	for _, change := range filling.Changes {
 		changes = append(changes, change.Student+"="+change.New)
@@ -40,16 +40,16 @@ func TestWhomWorkThatNoRunHasSeenKeepsFromAScoreOrAZero(t *testing.T) {
 		if changesOf(got) != test.want || (got.Warnings != nil) != test.warns {
 			t.Errorf("%+v: wrote %q, with the warnings %q", test, changesOf(got), got.Warnings)
 		}
-		if got.partOfAll["ann"] == (test.author == "ann") {
-			t.Errorf("%+v: all is %v", test, got.partOfAll)
+		if got.All.Scores["ann"] == (test.author == "ann") {
+			t.Errorf("%+v: all is %v", test, got.All.Scores)
 		}
 	}
 }
 
 func TestAChosenSubmissionIsFilledInAlthoughAnotherIsNotGraded(t *testing.T) {
 	options := Options{Ungraded: studentsOf(byEmail(0)...)}
-	options.Conclude = func([]uploaded.Row, []decision.Entry) map[string]attention.Conclusion {
-		return map[string]attention.Conclusion{"5": {Displaces: []string{"5", "ann@x.org"}}}
+	options.Conclude = func([]uploaded.Row, []decision.Entry) attention.Conclusions {
+		return attention.Conclusions{"5": {Displaces: []string{"5", "ann@x.org"}}}
 	}
 	const sheet = "ID,Email,Grade\n5,ann@x.org,\n6,bo@x.org,\n"
 	if got := changesOf(fillWith(t, sheet, options, resultsOfRows(0b011)...)); got != "5=80 6=80" {
@@ -74,9 +74,6 @@ func TestASecondSubmissionOfOneMemberHoldsOnlyThatMember(t *testing.T) {
 	if changesOf(got) != "ben=80 cy=60" {
 		t.Errorf("wrote %q", changesOf(got))
 	}
-	if got.Names["team"] != "" || got.Names["cy"] != "Cy" {
-		t.Errorf("the names are %q; want none for the group", got.Names)
-	}
 }
 
 func TestOnlyTheZerosOfARosterAreRememberedAsSuch(t *testing.T) {
@@ -91,7 +88,7 @@ func TestOnlyTheZerosOfARosterAreRememberedAsSuch(t *testing.T) {
 	} {
 		got := ""
 		for _, row := range fillWith(t, test.sheet, Options{ZeroMissing: test.zeroMissing},
-			resultOf("ann", 8000)).Rows {
+			resultOf("ann", 8000)).Record.Rows {
 			if row.HasRosterZero {
 				got += row.ID
 			}
@@ -136,12 +133,12 @@ func TestWhichSheetCanBeVerified(t *testing.T) {
 
 func TestOnlyAWorksheetMakesASubmissionLate(t *testing.T) {
 	const header, late = "Identifier,Status,Grade,Maximum Grade\n", "Submitted for grading - 2 days late"
-	for sheet, want := range map[string]int{
-		header + "Participant 5," + late + ",,100\nParticipant 6,Submitted for grading,,100\n": 1,
-		"ID,Late,Grade\n5,yes,\n6,,\n": 0,
+	for sheet, want := range map[string]bool{
+		header + "Participant 5," + late + ",,100\nParticipant 6,Submitted for grading,,100\n": true,
+		"ID,Late,Grade\n5,yes,\n6,,\n": false,
 	} {
-		if got := fillWith(t, sheet, Options{}, resultOf("5", 8000), resultOf("6", 8000)).Late; len(got) != want {
-			t.Errorf("%q: got %q", sheet, got)
+		if got := fillWith(t, sheet, Options{}, resultsOfRows(0b011)...).Record.Statuses; (got["5"].Late != "") != want {
+			t.Errorf("%q: got %+v", sheet, got)
 		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/grader/class/gradeplan"
 	"isrgrade/grader/class/gradesheet"
 	"isrgrade/grader/internal/table"
 )
@@ -13,42 +14,42 @@ import (
 // from comments. This file writes a sheet that has only what is to change.
 
 // allowsPartial reports whether the platform is known to import a sheet that lacks rows and columns.
-func (f *filler) allowsPartial() bool {
-	switch f.platform {
+func (c *column) allowsPartial() bool {
+	switch c.platform {
 	case moodle:
-		return f.column == f.sheet.list.Worksheet.GradeColumn
+		return c.isWorksheetGrade()
 	case brightspace:
-		return slices.ContainsFunc(f.sheet.list.Header.Texts(), func(title string) bool {
+		return slices.ContainsFunc(c.list.Header.Texts(), func(title string) bool {
 			return slices.Contains(brightspaceIDs(), gradesheet.NormalizeTitle(title))
 		})
 	}
-	return f.platform != noPlatform
+	return c.platform != noPlatform
 }
 
 // partialText returns a sheet with only the rows that were written, or nil if there are none.
-func (f *filler) partialText(rows []*row) []byte {
-	if len(f.filling.Changes) == 0 {
+func (c *column) partialText(plan gradeplan.Plan) []byte {
+	if !slices.ContainsFunc(plan.Items, func(it gradeplan.Item) bool { return it.Write != nil }) {
 		return nil
 	}
-	list := f.sheet.list
-	lines := []string{f.partialLine(list.Header, "")}
+	list := c.list
+	lines := []string{c.partialLine(list.Header, "")}
 	for _, other := range list.Rows {
-		hasMaximum := f.sheetMax.text != "" && other.Text(f.column) == f.sheetMax.text
-		if f.platform == canvas && !list.HasID(other) && hasMaximum {
-			lines = append(lines, f.partialLine(other, "")) // "Points Possible"
+		hasMaximum := c.max.text != "" && other.Text(c.at) == c.max.text
+		if c.platform == canvas && !list.HasID(other) && hasMaximum {
+			lines = append(lines, c.partialLine(other, "")) // "Points Possible"
 			break
 		}
 	}
-	for _, r := range rows {
-		if r.written != "" {
-			lines = append(lines, f.partialLine(r.Row, f.pointsCell(r.written)))
+	for at, it := range plan.Items {
+		if it.Write != nil {
+			lines = append(lines, c.partialLine(list.Students[at].Row, c.pointsCell(*it.Write)))
 		}
 	}
-	if bytes.HasPrefix(f.sheet.text, []byte(byteOrderMark)) {
+	if bytes.HasPrefix(c.text, []byte(byteOrderMark)) {
 		lines[0] = byteOrderMark + lines[0]
 	}
 	newline := "\n"
-	if bytes.HasPrefix(f.sheet.text[list.Header.Cells[len(list.Header.Cells)-1].End:], []byte("\r\n")) {
+	if bytes.HasPrefix(c.text[list.Header.Cells[len(list.Header.Cells)-1].End:], []byte("\r\n")) {
 		newline = "\r\n"
 	}
 	return []byte(strings.Join(lines, newline) + newline)
@@ -56,41 +57,19 @@ func (f *filler) partialText(rows []*row) []byte {
 
 // partialLine returns the cells of a row that the platform's importer needs, quoted as in the download. Unless points is "", it
 // replaces the grade.
-func (f *filler) partialLine(row table.Row, points string) string {
-	list := f.sheet.list
+func (c *column) partialLine(row table.Row, points string) string {
+	list := c.list
 	var cells []string
 	for at := range list.Header.Cells {
 		switch {
-		case at == f.column && points != "":
+		case at == c.at && points != "":
 			cells = append(cells, points)
-		case at != f.column && !f.isImported(at):
+		case at != c.at && !c.isImported(at):
 		case at < len(row.Cells):
-			cells = append(cells, string(f.sheet.text[row.Cells[at].Start:row.Cells[at].End]))
+			cells = append(cells, string(c.text[row.Cells[at].Start:row.Cells[at].End]))
 		default:
 			cells = append(cells, "")
 		}
 	}
-	return strings.Join(cells, f.sheet.list.Separator)
-}
-
-// uploadRisks returns the value of [Filling.Risks].
-func (f *filler) uploadRisks(rows []*row) (risks []string) {
-	list := f.sheet.list
-	hasComments, hasOtherAssignments := false, false
-	for at := range list.Header.Cells {
-		if list.IsWorksheet() && list.IsFeedbackColumn(at) {
-			hasComments = hasComments || slices.ContainsFunc(rows, func(r *row) bool { return r.Row.Text(at) != "" })
-		}
-		hasOtherAssignments = hasOtherAssignments || at != f.column && f.sheet.takesPoints(at)
-	}
-	if hasComments {
-		risks = append(risks, "remove the paragraphs and links from feedback comments")
-	}
-	if slices.ContainsFunc(rows, func(r *row) bool { return r.written == "" && f.hasGrade(r.Row) }) {
-		risks = append(risks, "replace other students' grades by rounded or older ones")
-	}
-	if hasOtherAssignments {
-		risks = append(risks, "undo newer grades of other assignments")
-	}
-	return risks
+	return strings.Join(cells, c.list.Separator)
 }

@@ -69,10 +69,10 @@ func (p platform) howToGetMaximum() string {
 }
 
 // isImported reports whether the platform's importer needs a column besides the one that is filled.
-func (f *filler) isImported(at int) bool {
-	list := f.sheet.list
+func (c *column) isImported(at int) bool {
+	list := c.list
 	title := gradesheet.NormalizeTitle(list.Header.Text(at))
-	switch f.platform {
+	switch c.platform {
 	case canvas:
 		return list.IsCanvasStudentColumn(at)
 	case blackboard: // it finds a student by the user name; the names help to check the file
@@ -90,28 +90,28 @@ func brightspaceIDs() []string { return []string{"orgdefinedid", "org defined id
 var showsPercentages = regexp.MustCompile(`(?i) Percentage\] ?\|\d+$`)
 
 // checkMaximum makes sure that no score is converted to a maximum that the sheet does not state.
-func (f *filler) checkMaximum(results []assessment.Assessment) error {
+func (c *column) checkMaximum(results []assessment.Assessment, scales bool) error {
 	scored := slices.IndexFunc(results, func(r assessment.Assessment) bool { return r.MaxScore > 0 })
 	if scored < 0 {
 		return nil
 	}
-	outOf, title := results[scored].MaxScore, f.filling.Column
+	outOf, title := results[scored].MaxScore, c.list.Header.Text(c.at)
 	refuse := func(what, want string) error {
-		return &Error{f.sheet.file, f.sheet.list.Header.Line, fmt.Sprintf("the column %q %s", title, what), want}
+		return c.errorAt(c.list.Header.Line, fmt.Sprintf("the column %q %s", title, what), want)
 	}
-	statesMaximum := f.platform == blackboard || f.platform == brightspace
+	statesMaximum := c.platform == blackboard || c.platform == brightspace
 	switch {
-	case showsPercentages.MatchString(title) && f.sheetMax.points != 100*100: // Points counts hundredths
+	case showsPercentages.MatchString(title) && c.max.points != 100*100: // Points counts hundredths
 		return refuse("shows percentages, so a number in it may not mean points",
 			"set its primary display to Score in Blackboard, and download the sheet again")
-	case f.sheetMax.points > 0:
-	case statesMaximum && f.sheetMax.text != "":
+	case c.max.points > 0:
+	case statesMaximum && c.max.text != "":
 		return refuse("gives at most 0 points",
 			fmt.Sprintf("set its points to %s, and download the sheet again", outOf))
-	case f.sheet.list.Worksheet.ScaleColumn >= 0: // whySkipped explains Moodle's scales
-	case f.filling.IsDownload:
-		return refuse("states no maximum, so the points cannot be checked against it", f.platform.howToGetMaximum())
-	case f.Scale:
+	case c.list.Worksheet.ScaleColumn >= 0: // The plan lists each score that a scale cannot take.
+	case c.isDownloaded(c.at):
+		return refuse("states no maximum, so the points cannot be checked against it", c.platform.howToGetMaximum())
+	case scales:
 		return refuse("states no maximum, so --scale cannot convert the points",
 			fmt.Sprintf("give a download that has the maximum, or omit --scale if it is %s", outOf))
 	}

@@ -43,7 +43,7 @@ func TestLatenessIsReadFromMoodlesStatus(t *testing.T) {
 		{unknownHeader, "Inlämnad - Förlängd till 2 mars 2026", ""},
 	} {
 		sheet := test.header + "Participant 5,Ann Ash," + test.status + ",Lab 1 - 2 pm,,100\n"
-		if got := fillWith(t, sheet, Options{}, fromMoodle("Ann Ash", "5", 100)).Late["5"]; got != test.want {
+		if got := fillWith(t, sheet, Options{}, fromMoodle("Ann Ash", "5", 100)).Record.Statuses["5"].Late; got != test.want {
 			t.Errorf("%q is late by %q; want %q", test.status, got, test.want)
 		}
 	}
@@ -70,8 +70,8 @@ func TestAStudentInTwoSectionsIsNotFilled(t *testing.T) {
 	ann := fromMoodle("Ann Ash", "5", 100)
 	sheet := englishHeader + "Participant 5,Ann Ash,,,,100\nParticipant 6,Bo Birch,,Team A,,100\n"
 	filling := fillWith(t, sheet, Options{}, in("tue", "tue/5", ann), in("fri", "fri/5", ann), in("fri", "9", fromMoodle("Team A", "9", 100)))
-	if len(filling.Changes) != 1 || filling.Changes[0].Student != "Participant 6" || len(filling.Unsure) != 1 || !strings.Contains(filling.Unsure[0].Why, "tue/5, fri/5") {
-		t.Errorf("changed %+v, left %+v; want Bo filled and Ann left", filling.Changes, filling.Unsure)
+	if len(filling.Changes) != 1 || filling.Changes[0].Student != "Participant 6" || len(unfilledIn(filling)) != 1 || !strings.Contains(unfilledIn(filling)[0].Why, "tue/5, fri/5") {
+		t.Errorf("changed %+v, left %+v; want Bo filled and Ann left", filling.Changes, unfilledIn(filling))
 	}
 }
 
@@ -92,8 +92,8 @@ func TestOnlyAStatusThatMeansNoSubmissionAllowsAZero(t *testing.T) {
 			for _, header := range []string{englishHeader, unknownHeader} {
 				sheet := header + "Participant 5,Ann Ash,\"" + status + "\",,,100\nParticipant 6,Bo Birch,Palautettu,,,100\n"
 				filling := fillWith(t, sheet, Options{ZeroMissing: true})
-				if hasZero := len(filling.Changes) == 1; hasZero != (why == "") || !strings.Contains(filling.Missing[0], why) {
-					t.Errorf("%q gives %+v and %q; want the reason %q", sheet, filling.Changes, filling.Missing[0], why)
+				if hasZero := len(filling.Changes) == 1; hasZero != (why == "") || !strings.Contains(missingIn(filling)[0], why) {
+					t.Errorf("%q gives %+v and %q; want the reason %q", sheet, filling.Changes, missingIn(filling)[0], why)
 				}
 			}
 		}
@@ -160,10 +160,10 @@ func TestASheetWithMoodlesMaximumIsMoodlesWhateverItsIDs(t *testing.T) {
 	}
 }
 
-func TestAGroupsSubmissionGetsNoMembersName(t *testing.T) {
+func TestAGroupsSubmissionGoesToEachRowOfThatGroup(t *testing.T) {
 	sheet := englishHeader + "Participant 5,Ann Ash,,Team A,,100\nParticipant 6,Bo Birch,,Team A,,100\n"
 	got := fillWith(t, sheet, Options{}, fromMoodle("Team A", "9", 100))
-	if len(got.Changes) != 2 || got.Names["9"] != "" {
-		t.Errorf("changed %+v, and found the names %q", got.Changes, got.Names)
+	if len(got.Changes) != 2 {
+		t.Errorf("changed %+v", got.Changes)
 	}
 }

@@ -17,7 +17,7 @@ const (
 
 // Read parses a sheet: CSV with a header row, perhaps below a title, and cells separated by commas, semicolons or tabs.
 // The text is UTF-8, or UTF-16 with a byte order mark. A plain roster may also be an .xlsx workbook, and is then filled
-// as CSV. The file argument is used only in errors, which are of type *Error.
+// as CSV. The file argument is used only in errors, which are of type *inputfile.Error.
 func Read(file string, content []byte) (*Sheet, error) {
 	if format := gradesheet.WorkbookFormat(content); format != "" {
 		return readWorkbook(file, content, format)
@@ -25,7 +25,7 @@ func Read(file string, content []byte) (*Sheet, error) {
 	s := Sheet{file: file, encoding: encodingOf(content)}
 	text, err := s.encoding.NewDecoder().Bytes(content)
 	if err != nil {
-		return nil, &Error{file, 0, err.Error(), useCSV}
+		return nil, s.errorAt(0, err.Error(), useCSV)
 	}
 	return s.withText(text)
 }
@@ -45,11 +45,11 @@ func encodingOf(content []byte) encoding.Encoding {
 // withText returns a copy of the sheet that has the given text.
 func (s Sheet) withText(text []byte) (*Sheet, error) {
 	if _, problem := inputfile.Text(text); problem != nil {
-		return nil, &Error{s.file, problem.Line, problem.What, useCSV}
+		return nil, s.errorAt(problem.Line, problem.What, useCSV)
 	}
 	list, problem := gradesheet.FromCSV(text)
 	if problem != nil {
-		return nil, &Error{s.file, problem.Line, problem.What, problem.Remedy}
+		return nil, problem.In(s.file)
 	}
 	s.text, s.list = text, list
 	return &s, nil

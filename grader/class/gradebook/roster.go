@@ -11,6 +11,7 @@ import (
 	"isrgrade/grader/class/gradesheet"
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/internal/table"
+	"isrgrade/internal/inputfile"
 	"isrgrade/internal/textfmt"
 )
 
@@ -28,10 +29,10 @@ func (s *Sheet) withColumnFor(name string, verifies bool) (*Sheet, string, error
 	hasColumn := bestMatches(s.list.Header.Texts(), title) != nil
 	switch {
 	case verifies && name == "" && !hasColumn:
-		return nil, "", &Error{s.file, 0, "no column is recognizably for points, so there is nothing to verify",
-			`a roster needs only "grades fill" with --write; if this is a platform's sheet, give --column`}
+		return nil, "", s.errorAt(0, "no column is recognizably for points, so there is nothing to verify",
+			`a roster needs only "grades fill" with --write; if this is a platform's sheet, give --column`)
 	case s.isWorkbook && (hasColumn || verifies):
-		return nil, "", &Error{s.file, 0, "this is " + gradesheet.XLSX, useCSV}
+		return nil, "", s.errorAt(0, "this is "+gradesheet.XLSX, useCSV)
 	case hasColumn:
 		return s, title, nil
 	case verifies:
@@ -49,16 +50,6 @@ func (s *Sheet) isPlain() bool {
 		}
 	}
 	return !s.list.IsMoodleGradebook()
-}
-
-// wantsZero reports whether a student without a submission is to get 0, unless [filler.whyNoZero] has a reason.
-func (f *filler) wantsZero(r *row) bool { return f.ZeroMissing || f.keepsZero(r) }
-
-// keepsZero reports whether an earlier fill has given a zero that must be written again. No platform holds the zeros of
-// a roster, and each fill replaces the only file that has them. A roster with a column of its own is remembered like a
-// platform's sheet.
-func (f *filler) keepsZero(r *row) bool {
-	return f.filling.IsPlain && !f.verifies && (r.person.HasRosterZero || r.person.Base.HasUnseenZero())
 }
 
 func (s *Sheet) withNewColumn(title string) (*Sheet, error) {
@@ -83,7 +74,7 @@ func (s *Sheet) withNewColumn(title string) (*Sheet, error) {
 
 // readWorkbook converts a plain roster to CSV. It refuses any other workbook, since no platform imports that CSV.
 func readWorkbook(file string, content []byte, format string) (*Sheet, error) {
-	refusal := &Error{file, 0, "this is " + format, useCSV}
+	refusal := inputfile.ErrorAt(0, "this is "+format, useCSV).In(file)
 	roster, err := students.ParseRoster(file, content)
 	if err != nil {
 		return nil, refusal

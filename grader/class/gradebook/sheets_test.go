@@ -8,6 +8,7 @@ import (
 
 	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/result"
+	"isrgrade/internal/inputfile"
 )
 
 func TestConvertedPointsAreRoundedToTheNearestHundredth(t *testing.T) {
@@ -33,7 +34,7 @@ func TestASheetWithALargerMaximumIsRefused(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	var wrong *Error
+	var wrong *inputfile.Error
 	_, err = sheet.fillAlone([]assessment.Assessment{resultOf("7", 100)}, Options{Column: "Grade"})
 	if !errors.As(err, &wrong) || !strings.Contains(err.Error(), "--scale") {
 		t.Errorf("the error is %v; want one that names --scale", err)
@@ -46,7 +47,7 @@ func TestADuplicateColumnIsAnError(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		var wrong *Error
+		var wrong *inputfile.Error
 		_, err = sheet.fillAlone([]assessment.Assessment{resultOf("7", 100)}, Options{Column: column})
 		if !errors.As(err, &wrong) || !strings.Contains(err.Error(), want) {
 			t.Errorf("column %q: the error is %v; want one with %q", column, err, want)
@@ -58,8 +59,8 @@ func TestADuplicateColumnIsAnError(t *testing.T) {
 func TestANumberThatIsNotAScoreIsLeftUnchanged(t *testing.T) {
 	for _, before := range []string{"-5", "1e12", "NaN", "12 of 20"} {
 		sheet := "ID,Grade\n7," + before + "\n"
-		if filling := fill(t, sheet, "Grade", false, resultOf("7", 100)); string(filling.Text) != sheet || len(filling.Unsure) != 1 {
-			t.Errorf("a cell with %q becomes %q, unsure %+v; want it unchanged and reported", before, filling.Text, filling.Unsure)
+		if filling := fill(t, sheet, "Grade", false, resultOf("7", 100)); string(filling.Text) != sheet || len(unfilledIn(filling)) != 1 {
+			t.Errorf("a cell with %q becomes %q, unsure %+v; want it unchanged and reported", before, filling.Text, unfilledIn(filling))
 		}
 	}
 }
@@ -112,8 +113,8 @@ func TestAnEmptyKeyMatchesNoStudent(t *testing.T) {
 	filling := fill(t, sheet, "Grade", false, assessment.Assessment{
 		Grade: result.Grade{Score: 100, MaxScore: 10000},
 	}, resultOf("x", 100))
-	if len(filling.Changes) > 0 || !slices.Equal(filling.Missing, []string{"ada@example.org", "emmy@example.org"}) {
-		t.Errorf("changed %+v, missing %q; want nothing changed and both missing", filling.Changes, filling.Missing)
+	if len(filling.Changes) > 0 || !slices.Equal(missingIn(filling), []string{"ada@example.org", "emmy@example.org"}) {
+		t.Errorf("changed %+v, missing %q; want nothing changed and both missing", filling.Changes, missingIn(filling))
 	}
 }
 

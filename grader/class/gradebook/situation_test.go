@@ -55,7 +55,7 @@ type situation struct {
 }
 
 // run fills or verifies a newly read sheet.
-func (s situation) run(t *testing.T) Filling {
+func (s situation) run(t *testing.T) Result {
 	t.Helper()
 	sheet, err := Read("sheet.csv", []byte(cmp.Or(s.sheet, plainSheet)))
 	if err != nil {
@@ -64,11 +64,11 @@ func (s situation) run(t *testing.T) Filling {
 	ann := &sheet.list.Students[0]
 	s.editRow(ann)
 	results, options := s.results(), s.options()
-	options.Known = []uploaded.Row{s.knownRow(ann.Keys)}
+	options.Rows = []uploaded.Row{s.knownRow(ann.Keys)}
 	if s.ungraded {
 		options.Ungraded, results = studentsOf(results...), nil
 	}
-	filling, err := sheet.process(results, alone(results, options), s.verify)
+	filling, err := sheet.planAlone(results, options, s.verify)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -120,13 +120,13 @@ func (s situation) results() []assessment.Assessment {
 
 func (s situation) options() Options {
 	o := Options{
-		Column: "Grade", Keep: s.keep, ZeroMissing: s.zeroMissing, WasFilled: s.wasFilled,
+		Column: "Grade", Keep: s.keep, ZeroMissing: s.zeroMissing, WasWritten: s.wasFilled,
 		Ungraded: studentsOf(s.ungradedOthers...),
 	}
 	if s.held {
 		hold := attention.Hold{{Problem: "handed in again", WhyHeld: "handed in again"}}
-		o.Conclude = func([]uploaded.Row, []decision.Entry) map[string]attention.Conclusion {
-			return map[string]attention.Conclusion{"5": {Hold: hold}}
+		o.Conclude = func([]uploaded.Row, []decision.Entry) attention.Conclusions {
+			return attention.Conclusions{"5": {Hold: hold}}
 		}
 	}
 	if s.accept {
@@ -155,19 +155,19 @@ func (s situation) knownRow(keys []string) uploaded.Row {
 	for _, cell := range s.base {
 		points, isForeign := strings.CutPrefix(cell, "foreign ")
 		grade := gradeOf(points)
-		grade.IsForeign = isForeign
+		grade.IsExternal = isForeign
 		known.Base = append(known.Base, grade)
 	}
 	if s.writtenInto != "" {
 		known.Base[0].Attempt = s.writtenInto
 	}
 	if s.typedBefore != "" {
-		known.Typed = new(gradeOf(s.typedBefore))
+		known.Manual = new(gradeOf(s.typedBefore))
 	}
 	return known
 }
 
-func gradeOf(cell string) uploaded.Grade { return new(filler).grade(cell) }
+func gradeOf(cell string) uploaded.Grade { return new(column).grade(cell) }
 
 // acceptance returns the record that a cell was accepted while Ann had the given scores.
 func acceptance(cell string, scores ...result.Points) *uploaded.Acceptance {

@@ -1,87 +1,89 @@
 package gradebook
 
 import (
-	"crypto/sha256"
 	"fmt"
 	"slices"
 
+	"isrgrade/grader/class/gradeplan"
+	"isrgrade/grader/class/planreport"
 	"isrgrade/grader/class/uploaded"
 )
 
 // Unlike Moodle's worksheet, Canvas's export has no dates. One that was read before, with a different one since, is
-// either old, or the grades have returned to what they were. This file keeps it from undoing a grade that was typed.
+// either old, or the grades have returned to what they were. This file keeps it from undoing a manual grade.
 
-// checkOrder sets Filling.MayBeOld. The export of another section says nothing about the age of this one, so only a
-// later sheet with one of the same students counts.
-func (f *filler) checkOrder() {
-	if f.filling.IsMoodle || f.filling.IsRoster {
-		return
-	}
-	f.filling.Digest = fmt.Sprintf("%.8x", sha256.Sum256(f.sheet.text))
-	if at := slices.Index(f.ReadBefore, f.filling.Digest); at >= 0 && at < len(f.ReadBefore)-1 {
-		f.filling.MayBeOld = f.rowsWhere(f.isInLaterExport) != nil
-	}
-	if f.filling.MayBeOld {
-		return
-	}
-	for at := range f.people {
-		f.people[at].Export = f.filling.Digest
-	}
+// An age is what the order of the sheets says about one without dates.
+type age struct {
+	digest   string // identifies the sheet; "" if it has dates, or is a roster
+	mayBeOld bool
 }
 
-// isInLaterExport reports whether a student was in a sheet that was first read after this one. For the output folders
-// that do not store that, a grade which this sheet lacks is the sign.
-func (f *filler) isInLaterExport(at int) bool {
-	known := f.known(f.people[at])
+// checkOrder finds out whether the sheet may be old, and marks the students who then lack a later grade. The export of
+// another section says nothing about the age of this one, so only a later sheet with one of the same students counts.
+func (c *column) checkOrder(all []gradeplan.Student, options Options) (a age) {
+	if c.platform == moodle || c.isRoster {
+		return a
+	}
+	a.digest = c.digest()
+	recall := options.Rows.Updater()
+	if at := slices.Index(options.ReadBefore, a.digest); at >= 0 && at < len(options.ReadBefore)-1 {
+		a.mayBeOld = slices.ContainsFunc(all, func(student gradeplan.Student) bool {
+			return isInLaterExport(recall(student.Ref), student.Grade, a.digest)
+		})
+	}
+	for at, student := range all {
+		if a.mayBeOld {
+			all[at].IsOutdated = lacksManualGrade(recall(student.Ref), student.Grade)
+		} else {
+			all[at].Ref.Export = a.digest
+		}
+	}
+	return a
+}
+
+// isInLaterExport reports whether a student was in a sheet that was first read after the one with the digest. For the
+// output folders that do not store that, a grade which this sheet lacks is the sign.
+func isInLaterExport(known uploaded.Row, cell uploaded.Grade, digest string) bool {
 	if known.Export != "" {
-		return known.Export != f.filling.Digest
+		return known.Export != digest
 	}
-	return known.Typed != nil || !known.Base.Has(f.grade(f.sheet.list.Students[at].Row.Text(f.column)))
+	return known.Manual != nil || !known.Base.Has(cell)
 }
 
-// laterGrade returns a grade that was typed or accepted after this sheet was first read, and that it lacks, or "".
-func (f *filler) laterGrade(r *row) string {
-	typed := r.person.Typed
-	if !f.filling.MayBeOld || typed == nil || r.isReplaced || (uploaded.Base{*typed}).Has(f.grade(r.cell)) {
-		return ""
-	}
-	if typed.Points == nil {
-		return typed.Text
-	}
-	return f.formatPoints(*typed.Points)
+func lacksManualGrade(known uploaded.Row, cell uploaded.Grade) bool {
+	manual := known.Manual
+	return manual != nil && (manual.Points != nil || manual.Text != "") && !(uploaded.Base{*manual}).Has(cell)
 }
 
-// skipIfOld warns of a row that lacks a later grade. It reports whether the row must be left out, which keeps both the
-// cell and what is remembered of it. A sheet that is verified is taken to be current.
-func (f *filler) skipIfOld(r *row) bool {
-	later := f.laterGrade(r)
-	if later == "" {
-		return false
+// rememberManualGrades sets the next value of each student's [uploaded.Cell.Manual].
+func (c *column) rememberManualGrades(plan gradeplan.Plan, a age) {
+	for at, it := range plan.Items {
+		switch {
+		case c.platform == moodle || it.IsReplaced || it.Outcome == gradeplan.LeftOut:
+		case it.IsAccepted || it.State.IsProtected() || it.Grade.IsExcused():
+			plan.Items[at].Next.Manual = &it.Grade
+		case a.mayBeOld:
+			plan.Items[at].Next.Manual = it.Known.Manual
+		}
 	}
-	warning := fmt.Sprintf("this export may be old: it was read before, and a later one had %s for %s", later, r.label())
-	if f.verifies {
-		f.filling.Warnings = append(f.filling.Warnings, warning+". If it is old, export again and verify that")
-		return false
-	}
-	advice := ", who is left out. Export again; if the new file is the same, fill it with --replace " + r.Keys[0]
-	f.filling.Warnings = append(f.filling.Warnings, warning+advice)
-	person := f.people[r.at]
-	for _, person.ID = range f.idsOf(r.at) {
-		f.filling.Rows = append(f.filling.Rows, person)
-	}
-	return true
 }
 
-// typedGrade returns the next value of [uploaded.Cell.Typed].
-func (f *filler) typedGrade(r *row) *uploaded.Grade {
-	cell := f.grade(r.cell)
-	switch {
-	case f.filling.IsMoodle || r.isReplaced:
-		return nil
-	case r.isAccepted || rules[r.state].isProtected || cell.IsExcused():
-		return &cell
-	case f.filling.MayBeOld:
-		return r.person.Typed
+// warnOfLaterGrades warns of each row that lacks a later grade. A sheet that is verified is taken to be current.
+func (c *column) warnOfLaterGrades(plan gradeplan.Plan) (warnings []string) {
+	for _, it := range plan.Items {
+		if !it.IsOutdated || it.IsReplaced {
+			continue
+		}
+		later := it.Known.Manual.Text
+		if points := it.Known.Manual.Points; points != nil {
+			later = c.formatPoints(*points)
+		}
+		advice := ". If it is old, export again and verify that"
+		if it.Outcome == gradeplan.LeftOut {
+			advice = ", who is left out. Export again; if the new file is the same, fill it with --replace " + it.Key()
+		}
+		const text = "this export may be old: it was read before, and a later one had %s for %s%s"
+		warnings = append(warnings, fmt.Sprintf(text, later, planreport.Label(it), advice))
 	}
-	return nil
+	return warnings
 }

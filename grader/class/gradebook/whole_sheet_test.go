@@ -19,34 +19,6 @@ func sheetOf(t *testing.T, text string) *Sheet {
 	return sheet
 }
 
-func TestWhenAListOfStudentsIsShortenedToAll(t *testing.T) {
-	for _, test := range []struct {
-		name, ids     string
-		left          Difference
-		hasStudentAll bool
-		want          string
-	}{
-		{"most of the class", "5,6", Difference{SheetID: "7"}, false, "all"},
-		{"and a student whom it leaves out", "5,6,8", Difference{}, false, "all,8"},
-		{"and a zero", "5,6,9", Difference{}, false, "all"},
-		{"a student is called all", "5,6", Difference{}, true, "5,6"},
-		{"the other student has a typed grade", "5,6", Difference{SheetID: "7", Cell: "40"}, false, "5,6"},
-		{"or one that fill replaces anyway", "5,6", Difference{SheetID: "7", Cell: "40", CanFill: true}, false, "all"},
-		{"a named student has one", "5,6", Difference{SheetID: "5", Cell: "40"}, false, "all"},
-	} {
-		f := Filling{
-			partOfAll: map[string]bool{"5": true, "6": true, "7": true}, zerosOfAll: map[string]bool{"9": true},
-			hasStudentAll: test.hasStudentAll, Differences: []Difference{test.left, {}},
-		}
-		if got := f.ReplaceList(strings.Split(test.ids, ",")); got != test.want {
-			t.Errorf("%s: got %s, want %s", test.name, got, test.want)
-		}
-	}
-	if got := (Filling{partOfAll: map[string]bool{"5": true}}).ReplaceList([]string{"5"}); got != "5" {
-		t.Errorf("a class of one: got %s", got)
-	}
-}
-
 func TestWhomAllLeavesOut(t *testing.T) {
 	const sheet = "Identifier,Grade,Maximum Grade,Grade can be changed\n" +
 		"Participant 5,40,100,Yes\nParticipant 6,40,100,No\nParticipant 7,40,100,Yes\nParticipant 8,40,100,Yes\n" +
@@ -55,8 +27,8 @@ func TestWhomAllLeavesOut(t *testing.T) {
 	failed.Verdict = result.JudgeError
 	got := fillWith(t, sheet, Options{Accept: []string{"8"}},
 		resultOf("5", 8000), resultOf("6", 8000), failed, resultOf("8", 8000), resultOf("9", 8000))
-	if len(got.partOfAll) != 2 {
-		t.Errorf("all is %v; want neither the locked, the ungraded nor the accepted row", got.partOfAll)
+	if len(got.All.Scores) != 2 {
+		t.Errorf("all is %v; want neither the locked, the ungraded nor the accepted row", got.All.Scores)
 	}
 }
 
@@ -154,7 +126,7 @@ func TestAFirstFillIsDoubtedIfMostStudentsHaveOtherGrades(t *testing.T) {
 	const sheet = "ID,Lab (1),Exam (2),Room\n5,40,,\n6,50,,\n7,,,\n"
 	results := resultsOfRows(0b111)
 	got := fillWith(t, sheet, Options{Column: "Lab"}, results...)
-	if len(got.Doubts) != 1 || !strings.HasSuffix(got.Doubts[0].Want, `are "Exam (2)"`) ||
+	if len(got.Doubts) != 1 || !strings.HasSuffix(got.Doubts[0].Remedy, `are "Exam (2)"`) ||
 		strings.Join(got.ToOverwrite, ",") != "5,6" {
 		t.Errorf("got the doubts %+v, and would overwrite %q", got.Doubts, got.ToOverwrite)
 	}
@@ -178,7 +150,7 @@ func TestAZeroThatDidNotArriveIsReportedOnlyByVerify(t *testing.T) {
 	m.fill(t, empty, Options{ZeroMissing: true}, ann)
 	for cell, want := range map[string]int{"": 1, "0": 0} {
 		sheet := sheetOf(t, "ID,Lab (1)\n,100\n6,"+cell+"\n5,80\n")
-		got, err := sheet.verifyAlone([]assessment.Assessment{ann}, Options{Known: m.known})
+		got, err := sheet.verifyAlone([]assessment.Assessment{ann}, Options{Rows: m.known})
 		if err != nil || len(got.Differences) != want || want > 0 && !got.Differences[0].LacksZero {
 			t.Errorf("with %q: got %+v (%v)", cell, got.Differences, err)
 		}

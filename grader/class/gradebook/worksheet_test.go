@@ -18,7 +18,7 @@ func TestEitherColumnOfDatesShowsThatAWorksheetIsOlder(t *testing.T) {
 		m, results := new(term), resultsOfRows(0b001)
 		m.fill(t, datedWorksheet(of, "Submitted for grading", friday), Options{}, results...)
 		sheet := sheetOf(t, datedWorksheet(of, "Submitted for grading", monday))
-		_, err := sheet.fillAlone(results, Options{Known: m.known})
+		_, err := sheet.fillAlone(results, Options{Rows: m.known})
 		if err == nil || !strings.Contains(err.Error(), "older than one that isrgrade has read: the "+of) {
 			t.Errorf("with the dates of the %s: got the error %v", of, err)
 		}
@@ -46,7 +46,7 @@ func TestWhenVerifyCannotTellWhichVersionWasGraded(t *testing.T) {
 func TestAReopenedAttemptIsNoFollowUpSubmission(t *testing.T) {
 	for state, want := range map[string]bool{"Submitted for grading": true, "Reopened": false} {
 		sheet := datedWorksheet("submission", state+" - Graded - follow up submission received", friday)
-		if got := fillWith(t, sheet, Options{}, resultOf("5", 8000)).Rows[0].Submission; got.FollowUp != want {
+		if got := fillWith(t, sheet, Options{}, resultOf("5", 8000)).Record.Rows[0].Submission; got.FollowUp != want {
 			t.Errorf("%s: got %+v", state, got)
 		}
 	}
@@ -70,7 +70,7 @@ func TestALockedRowIsExplainedAndCountedOnce(t *testing.T) {
 
 func TestTheScoreOfEitherOfTwoSubmissionsCountsAsATypedGrade(t *testing.T) {
 	for _, cell := range []string{"80", "70"} {
-		if got := (situation{cell: cell, others: byEmail(7000)}).run(t).Rows[0]; got.Typed == nil {
+		if got := (situation{cell: cell, others: byEmail(7000)}).run(t).Record.Rows[0]; got.Manual == nil {
 			t.Errorf("with %s: remembers %+v", cell, got.Cell)
 		}
 	}

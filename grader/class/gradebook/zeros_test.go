@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"isrgrade/grader/class/assessment"
+	"isrgrade/grader/class/gradeplan"
+	"isrgrade/grader/class/planreport"
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/class/uploaded"
 	"isrgrade/grader/result"
@@ -13,7 +15,7 @@ import (
 
 const labHeader = "Student,ID,Lab (1),Exam (2)\n    Points Possible,,100.00,100.00\n"
 
-func givesZero(filling Filling, id string) bool {
+func givesZero(filling Result, id string) bool {
 	isZero := func(c Change) bool { return c.Student == id && c.New == "0" }
 	return filling.Text != nil && slices.ContainsFunc(filling.Changes, isZero)
 }
@@ -27,8 +29,8 @@ func TestAZeroReplacesOnlyPointsThatWereFilledInAndUndone(t *testing.T) {
 		advice     string
 	}{
 		{"undone", "75", true, nil, true, "fill with --zero-missing to give 0, or empty the cell"},
-		{"typed since", "60", true, nil, false, noSubmission},
-		{"the score of a program", "75", false, nil, false, noSubmission},
+		{"typed since", "60", true, nil, false, "there is no submission"},
+		{"the score of a program", "75", false, nil, false, "there is no submission"},
 		{"a submission is gone", "75", true, []students.Person{{ID: "5"}}, false, "undone; empty the cell"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
@@ -84,7 +86,7 @@ func TestZerosForMostOfAClassMustBeConfirmed(t *testing.T) {
 	if half := fillWith(t, sheet, options, late, resultOf("7", 8000)); !givesZero(half, "5") {
 		t.Errorf("zeros for half of the class are doubted: %+v", half.Doubts)
 	}
-	options.Replace = []string{wholeClass}
+	options.Replace = []string{gradeplan.WholeClass}
 	refused := fillWith(t, sheet, options, late)
 	if refused.Text != nil || refused.ReplaceList(refused.ToConfirm) != "5,7,8" {
 		t.Fatalf("wrote %q, and asks to confirm %q", refused.Text, refused.ToConfirm)
@@ -106,7 +108,7 @@ func TestAMoveToAnotherColumnNamesTheGradesThatStay(t *testing.T) {
 		m.fill(t, labHeader+"Cy Dale,7,,\nAnn Ash,5,,\nBo Birch,6,,\n", Options{Column: "Lab"}, results...)
 		sheet := labHeader + "Cy Dale,7,,\nDi Elm,8,80,\n"
 		sheet += "Ann Ash,5," + cells[0] + ",\nBo Birch,6," + cells[1] + ",\n"
-		moved := m.fill(t, sheet, Options{Column: "Exam", Replace: []string{wholeClass}}, results...)
+		moved := m.fill(t, sheet, Options{Column: "Exam", Replace: []string{gradeplan.WholeClass}}, results...)
 		if got, _, _ := strings.Cut(strings.Join(moved.Warnings, "\n"), ";"); got != want {
 			t.Errorf("with the cells %q, the warning is %q; want %q", cells, got, want)
 		}
@@ -130,7 +132,7 @@ func TestWhichRememberedRowShowsThatASubmissionIsOfAnotherSection(t *testing.T) 
 		bo := resultOf("6", 8000)
 		bo.Name = test.author
 		options := Options{Column: "Lab", ZeroMissing: true, Missing: []students.Student{{ID: "9", Name: "Di Elm"}}}
-		options.Known = []uploaded.Row{{ID: "6", Keys: test.keys, Column: test.column}}
+		options.Rows = []uploaded.Row{{ID: "6", Keys: test.keys, Column: test.column}}
 		if got := fillWith(t, test.sheet, options, bo, resultOf("7", 9000)); givesZero(got, "5") != test.want {
 			t.Errorf("%s: wrote %q; want a zero for 5: %t", test.name, changesOf(got), test.want)
 		}
@@ -154,12 +156,12 @@ func TestVerifyAsksForAWrittenZeroUntilASubmissionMayBeTheStudents(t *testing.T)
 		m.fill(t, test.header+"Ann Ash,5,\nCy Dale,7,\n", Options{Column: "Lab", ZeroMissing: true}, cy)
 		sheet := sheetOf(t, test.header+"Ann Ash,5,\nCy Dale,7,90\n")
 		for _, round := range []string{"first", "second"} {
-			got, err := sheet.verifyAlone(append(test.late, cy), Options{Column: "Lab", Known: m.known})
-			lacksZero := slices.ContainsFunc(got.Differences, func(d Difference) bool { return d.LacksZero })
+			got, err := sheet.verifyAlone(append(test.late, cy), Options{Column: "Lab", Rows: m.known})
+			lacksZero := slices.ContainsFunc(got.Differences, func(d planreport.Difference) bool { return d.LacksZero })
 			if err != nil || lacksZero != test.want {
 				t.Errorf("%s: the %s verify finds %+v (%v)", test.name, round, got.Differences, err)
 			}
-			m.known = m.known.With(got.Rows)
+			m.known = m.known.With(got.Record.Rows)
 		}
 	}
 }
@@ -168,7 +170,7 @@ func TestTheZerosOfARosterAreWrittenAgainWithoutADoubt(t *testing.T) {
 	const roster = "id,name,Section\n5,Ann Ash,A\n6,Bo Birch,A\n7,Cy Dale,A\n8,Di Elm,B\n"
 	var options Options
 	for _, id := range []string{"5", "6", "7"} {
-		options.Known = append(options.Known, uploaded.Row{ID: id, Keys: []string{id}, HasRosterZero: true})
+		options.Rows = append(options.Rows, uploaded.Row{ID: id, Keys: []string{id}, HasRosterZero: true})
 	}
 	di, namesake := resultOf("8", 8000), resultOf("x", 5000)
 	namesake.Name = "Zoe Birch"
@@ -205,9 +207,9 @@ func TestTheAdviceForReplacingTheGradeOfAStudentWithoutAScore(t *testing.T) {
 		ungraded   []students.Student
 		want       string
 	}{
-		{"her points are undone", "75", nil, nil, ", and fill with --zero-missing to give 0, or " + emptyTheCell},
+		{"her points are undone", "75", nil, nil, ", and fill with --zero-missing to give 0, or empty the cell on the platform"},
 		{"they never arrived", "", nil, nil, ""},
-		{"a grade was typed since", "60", nil, nil, "; to remove that grade, " + emptyTheCell},
+		{"a grade was typed since", "60", nil, nil, "; to remove that grade, empty the cell on the platform"},
 		{"her work waits for batch", "75", nil, studentsOf(failed), ""},
 		{"the grader failed on it", "75", []assessment.Assessment{failed}, nil, ""},
 	} {
@@ -215,7 +217,7 @@ func TestTheAdviceForReplacingTheGradeOfAStudentWithoutAScore(t *testing.T) {
 		m.fill(t, labHeader+"Ann Ash,5,,\nBo Birch,6,,\n", Options{Column: "Lab"}, resultOf("5", 7500), bo)
 		sheet := sheetOf(t, labHeader+"Ann Ash,5,"+test.cell+",\nBo Birch,6,80,\n")
 		_, err := sheet.fillAlone(append(test.results, bo), Options{
-			Column: "Lab", Replace: []string{"5"}, Known: m.known, Ungraded: test.ungraded,
+			Column: "Lab", Replace: []string{"5"}, Rows: m.known, Ungraded: test.ungraded,
 			HadPoints: map[string]bool{"5": true},
 		})
 		if err == nil || !strings.HasSuffix(err.Error(), "leave this student out"+test.want) {
@@ -235,7 +237,7 @@ func TestWhenAZeroMayHaveComeTooEarly(t *testing.T) {
 		{"she has an extension, but is held", situation{extension: "Extension granted", held: true}, false},
 	} {
 		test.given.absent, test.given.cell = true, "0"
-		entries := test.given.run(t).Entries
+		entries := test.given.run(t).Record.Entries
 		if len(entries) != 1 || strings.Contains(entries[0].Advice, "still has time") != test.want {
 			t.Errorf("%s: the entries are %+v", test.name, entries)
 		}

@@ -11,7 +11,7 @@ import (
 
 func TestWhatABaseRemembersOfFill(t *testing.T) {
 	foreign := grade(8000)
-	foreign.IsForeign = true
+	foreign.IsExternal = true
 	for _, test := range []struct {
 		name                                  string
 		base                                  Base

@@ -18,8 +18,8 @@ type Grade struct {
 	// Attempt is set for a grade that was written after Moodle had reopened the submission, until a sheet shows a later
 	// attempt. It is the date in that row.
 	Attempt string `json:"attempt,omitempty"`
-	// IsForeign is set for a grade in a [Base] that agreed with the results, but that "grades fill" did not write.
-	IsForeign bool `json:"foreign,omitempty"`
+	// IsExternal is set for a grade in a [Base] that agreed with the results, but that "grades fill" did not write.
+	IsExternal bool `json:"foreign,omitempty"`
 }
 
 // IsExcused reports whether the cell has Canvas's word for an excused student, which agrees with every score.
@@ -92,12 +92,12 @@ func (b Base) Has(cell Grade) bool { return slices.ContainsFunc(b, cell.keeps) }
 
 // MayReplace reports whether "grades fill" wrote the cell's grade, or was told to replace it.
 func (b Base) MayReplace(cell Grade) bool {
-	return slices.ContainsFunc(b, func(known Grade) bool { return !known.IsForeign && cell.keeps(known) })
+	return slices.ContainsFunc(b, func(known Grade) bool { return !known.IsExternal && cell.keeps(known) })
 }
 
 // HasWritten reports whether the base has any grade that "grades fill" wrote.
 func (b Base) HasWritten() bool {
-	return slices.ContainsFunc(b, func(known Grade) bool { return known.Points != nil && !known.IsForeign })
+	return slices.ContainsFunc(b, func(known Grade) bool { return known.Points != nil && !known.IsExternal })
 }
 
 // HasSurvived reports whether the cell still has the old grade that "grades fill" last replaced. Then either the filled sheet
@@ -112,11 +112,11 @@ func (b Base) HasUnseenZero() bool { return len(b) > 1 && b[0].IsZero() }
 // Seen returns the base after a sheet has shown a cell that agrees with the results. If that cell is empty, the base
 // keeps a zero that was written but not seen, because its file may still be uploaded.
 func (b Base) Seen(cell Grade) Base {
-	zero := slices.IndexFunc(b, func(known Grade) bool { return known.IsZero() && !known.IsForeign })
+	zero := slices.IndexFunc(b, func(known Grade) bool { return known.IsZero() && !known.IsExternal })
 	if cell.Points == nil && len(b) > 1 && zero >= 0 {
 		return Base{cell, cell, b[zero]}
 	}
-	cell.IsForeign = cell.Points != nil && !b.MayReplace(cell)
+	cell.IsExternal = cell.Points != nil && !b.MayReplace(cell)
 	return Base{cell}
 }
 

@@ -46,8 +46,8 @@ type Cell struct {
 	// LastAccepted is the instructor's latest acceptance of the cell's current content. Unlike Accepted, it is kept
 	// when the score or the submission changes, so that a message can say for which score the cell was accepted.
 	LastAccepted *Acceptance `json:"last_accepted,omitempty"`
-	// Typed is the grade that somebody had set on the platform, according to the last sheet that was certainly new.
-	Typed *Grade `json:"typed,omitempty"`
+	// Manual is the grade that somebody had set on the platform, according to the last sheet that was certainly new.
+	Manual *Grade `json:"typed,omitempty"`
 }
 
 // inColumn returns the row switched to the given column: its grade, base and acceptances are those remembered for that column,
@@ -186,7 +186,7 @@ func (rows Rows) Updater() func(Row) Row {
 			old.Accepted = nil
 		}
 		if row.Grade == nil {
-			old.Typed = cmp.Or(row.Typed, old.Typed)
+			old.Manual = cmp.Or(row.Manual, old.Manual)
 			row.Cell = old.Cell
 		}
 		return row

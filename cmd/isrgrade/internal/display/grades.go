@@ -10,6 +10,7 @@ import (
 	"isrgrade/grader/class"
 	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/gradebook"
+	"isrgrade/grader/class/planreport"
 	"isrgrade/grader/result"
 	"isrgrade/internal/suggest"
 	"isrgrade/internal/textfmt"
@@ -19,45 +20,45 @@ import (
 // running command, followed by the given flags. The name is "fill" or "verify"; "fill" also gets the flag that writes a file.
 type SheetCommand func(name string, flags ...string) string
 
-// GradeChanges lists the cells of a grade sheet that change, and what needs attention. The argument filling describes how
-// the results in book were put into the sheet.
-func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Grades, command SheetCommand) {
-	fmt.Fprintf(out, "column %s: %s, %s already\n", textfmt.Visible(filling.Column),
-		textfmt.Plural(len(filling.Changes), "cell changes", "cells change"), textfmt.Plural(filling.Same, "has its points", "have their points"))
-	var replaced, filled []gradebook.Change
-	for _, change := range filling.Changes {
+// GradeChanges lists the cells of a grade sheet that change, and what needs attention.
+func GradeChanges(out io.Writer, filled gradebook.Result, book class.Grades, command SheetCommand) {
+	fmt.Fprintf(out, "column %s: %s, %s already\n", textfmt.Visible(filled.Column),
+		textfmt.Plural(len(filled.Changes), "cell changes", "cells change"),
+		textfmt.Plural(filled.Same, "has its points", "have their points"))
+	var replaced, added []gradebook.Change
+	for _, change := range filled.Changes {
 		if change.Replaces() {
 			replaced = append(replaced, change)
 		} else {
-			filled = append(filled, change)
+			added = append(added, change)
 		}
 	}
 	if len(replaced) > 0 {
 		fmt.Fprintf(out, "replaces %s:\n", textfmt.Plural(len(replaced), "grade that is there already", "grades that are there already"))
 		writeCells(out, replaced)
 	}
-	if len(filled) > 0 {
-		fmt.Fprintf(out, "fills %s:\n", textfmt.Plural(len(filled), "empty cell", "empty cells"))
-		writeCells(out, filled)
+	if len(added) > 0 {
+		fmt.Fprintf(out, "fills %s:\n", textfmt.Plural(len(added), "empty cell", "empty cells"))
+		writeCells(out, added)
 	}
-	if len(filling.Kept) > 0 {
-		fmt.Fprintf(out, "keeps %s:\n", textfmt.Plural(len(filling.Kept), "grade that differs from the result", "grades that differ from the results"))
-		for _, change := range filling.Kept {
+	if len(filled.Kept) > 0 {
+		fmt.Fprintf(out, "keeps %s:\n", textfmt.Plural(len(filled.Kept), "grade that differs from the result", "grades that differ from the results"))
+		for _, change := range filled.Kept {
 			fmt.Fprintf(out, "  %s: %s, not %s\n", cellLabel(change), textfmt.Visible(change.Old), change.New)
 		}
 	}
-	differences, withoutRow := splitByRow(filling.Differences)
-	if filling.HoldsAnybody() { // such a cell may equal the score
+	differences, withoutRow := splitByRow(filled.Differences)
+	if filled.HoldsAnybody() { // such a cell may equal the score
 		fmt.Fprintf(out, "leaves %s:\n", textfmt.Plural(len(differences), "cell", "cells"))
 	} else if len(differences) > 0 {
 		fmt.Fprintf(out, "%s from the results:\n", textfmt.Plural(len(differences), "cell differs", "cells differ"))
 	}
 	writeDifferences(out, differences, book, command)
-	writeExcused(out, filling.Excused)
-	writeAccepted(out, filling.Accepted, book)
+	writeExcused(out, filled.Excused)
+	writeAccepted(out, filled.Accepted, book)
 	writeWithoutRow(out, withoutRow)
-	writeChoice(out, differences, filling, command)
-	writeMoodleNotes(out, filling, book)
+	writeChoice(out, differences, filled, command)
+	writeMoodleNotes(out, filled, book)
 	if others := len(book.InOtherShards()); others > 0 {
 		fmt.Fprintf(out, "note: the other shards have %s; to include them, run merge and give its output folder\n",
 			textfmt.Plural(others, "submission", "submissions"))
@@ -86,9 +87,9 @@ func writeOpenEntries(out io.Writer, book class.Grades) {
 
 // splitByRow splits all into the differences of students who have a row in the grade sheet, and those of students who have
 // none.
-func splitByRow(all []gradebook.Difference) (differences, withoutRow []gradebook.Difference) {
+func splitByRow(all []planreport.Difference) (differences, withoutRow []planreport.Difference) {
 	for _, d := range all {
-		if d.NoRow {
+		if d.IsUnmatched {
 			withoutRow = append(withoutRow, d)
 		} else {
 			differences = append(differences, d)
@@ -97,7 +98,7 @@ func splitByRow(all []gradebook.Difference) (differences, withoutRow []gradebook
 	return differences, withoutRow
 }
 
-func writeWithoutRow(out io.Writer, all []gradebook.Difference) {
+func writeWithoutRow(out io.Writer, all []planreport.Difference) {
 	if len(all) == 1 {
 		fmt.Fprintf(out, "1 student of the class is not in this sheet: %s, who has %s in the results.\n", textfmt.Visible(all[0].Student), all[0].Score)
 	} else if len(all) > 1 {
@@ -105,15 +106,15 @@ func writeWithoutRow(out io.Writer, all []gradebook.Difference) {
 	}
 }
 
-func valuesOf(d gradebook.Difference) string {
-	return fmt.Sprintf("%s: the sheet has %s, and the results %s", d.Student, cmp.Or(d.Cell, "nothing"), cmp.Or(d.Score, "no score"))
+func valuesOf(d planreport.Difference) string {
+	return fmt.Sprintf("%s: the sheet has %s, and the results %s", d.Student, cmp.Or(d.Grade, "nothing"), cmp.Or(d.Score, "no score"))
 }
 
 // writeDifferences lists the rows of a grade sheet whose cell is not the final score. Two groups come last, each with the
 // commands that resolve it: the rows in which both the platform's grade and the final score have changed, and the rows whose
 // grade the instructor accepted before the final score changed.
-func writeDifferences(out io.Writer, all []gradebook.Difference, book class.Grades, command SheetCommand) {
-	var conflicts, acceptedBefore []gradebook.Difference
+func writeDifferences(out io.Writer, all []planreport.Difference, book class.Grades, command SheetCommand) {
+	var conflicts, acceptedBefore []planreport.Difference
 	for _, d := range all {
 		switch {
 		case d.WasAccepted:
@@ -128,7 +129,7 @@ func writeDifferences(out io.Writer, all []gradebook.Difference, book class.Grad
 		fmt.Fprintln(out, "Changed on both sides, so the platform's grade does not come from the final score:")
 		ids, _ := writeGroup(out, conflicts, book, command)
 		fmt.Fprintf(out, "Write the final scores, and upload that file:\n  %s\n", textfmt.Visible(command("fill", "--replace", ids)))
-		if slices.ContainsFunc(conflicts, func(d gradebook.Difference) bool { return d.AgreeingScore == nil }) {
+		if slices.ContainsFunc(conflicts, func(d planreport.Difference) bool { return d.AgreeingScore == nil }) {
 			fmt.Fprintln(out, "To keep such a grade instead, accept that student by id when you verify.")
 		}
 	}
@@ -145,30 +146,30 @@ func writeDifferences(out io.Writer, all []gradebook.Difference, book class.Grad
 // writeGroup lists a group of rows that differ from the final scores. It returns two comma-separated lists of students' ids,
 // for use with --accept and --replace: those of all the rows, and those of the rows whose cell --replace would overwrite.
 func writeGroup(
-	out io.Writer, group []gradebook.Difference, book class.Grades, command SheetCommand,
+	out io.Writer, group []planreport.Difference, book class.Grades, command SheetCommand,
 ) (all, replaceable string) {
 	var ids, toReplace []string
 	for _, d := range group {
 		writeDifference(out, d, book, command)
-		ids = append(ids, d.SheetID)
+		ids = append(ids, d.Key)
 		if d.CanReplace {
-			toReplace = append(toReplace, d.SheetID)
+			toReplace = append(toReplace, d.Key)
 		}
 	}
 	return strings.Join(ids, ","), strings.Join(toReplace, ",")
 }
 
-func writeDifference(out io.Writer, d gradebook.Difference, book class.Grades, command SheetCommand) {
+func writeDifference(out io.Writer, d planreport.Difference, book class.Grades, command SheetCommand) {
 	line := valuesOf(d) + "; " + d.Why
-	if d.Known != "" {
-		line += " from " + d.Known
+	if d.Before != "" {
+		line += " from " + d.Before
 	}
 	fmt.Fprintf(out, "  %s\n", textfmt.Visible(line))
 	for _, choice := range book.HowToEnd(d.Hold) {
 		fmt.Fprintln(out, "   ", textfmt.Visible(strings.TrimSpace(choice.Text+" "+choice.Command)))
 	}
 	if d.Hold.HasNothingToAccept() {
-		accept := textfmt.Visible(command("verify", "--accept", d.SheetID))
+		accept := textfmt.Visible(command("verify", "--accept", d.Key))
 		fmt.Fprintf(out, "    if the new download lacks it too, to leave the cell as it is: %s\n", accept)
 	}
 	if d.AgreeingScore != nil {
@@ -179,14 +180,14 @@ func writeDifference(out io.Writer, d gradebook.Difference, book class.Grades, c
 }
 
 // adviseLookingUp warns of a row in Moodle's worksheet that does not show a grade that was typed in the gradebook.
-func adviseLookingUp(out io.Writer, d gradebook.Difference) {
+func adviseLookingUp(out io.Writer, d planreport.Difference) {
 	if d.IsLocked {
 		fmt.Fprintln(out, "    the worksheet does not show a grade that was typed in Moodle's gradebook; look the "+
 			"grade up there")
 	}
 }
 
-func warnOfTwoDeductions(out io.Writer, d gradebook.Difference, book class.Grades) {
+func warnOfTwoDeductions(out io.Writer, d planreport.Difference, book class.Grades) {
 	if d.LateDeduction <= 0 {
 		return
 	}
@@ -201,14 +202,14 @@ func howToRemoveDeduction(book class.Grades, id string) string {
 	return attention.DecideCommand(book.Folder(), "--deduct 0", id)
 }
 
-func writeExcused(out io.Writer, all []gradebook.Difference) {
+func writeExcused(out io.Writer, all []planreport.Difference) {
 	for _, d := range all {
 		const text = "Not compared: %s has %s in the sheet, and %s in the results."
-		fmt.Fprintln(out, textfmt.Visible(fmt.Sprintf(text, d.Student, d.Cell, cmp.Or(d.Score, "no score"))))
+		fmt.Fprintln(out, textfmt.Visible(fmt.Sprintf(text, d.Student, d.Grade, cmp.Or(d.Score, "no score"))))
 	}
 }
 
-func writeAccepted(out io.Writer, all []gradebook.Difference, book class.Grades) {
+func writeAccepted(out io.Writer, all []planreport.Difference, book class.Grades) {
 	for _, d := range all {
 		fmt.Fprintf(out, "Accepted: %s.\n", textfmt.Visible(strings.TrimSuffix(valuesOf(d)+"; "+d.Why, "; ")))
 		if d.IsNewlyAccepted {
@@ -235,7 +236,7 @@ func howToSetPoints(book class.Grades, id string, points result.Points) string {
 // writeChoice handles the rows for which only the instructor can know whether the platform's grade or the final score is
 // right. It writes two commands to choose from: one accepts the platform's grades, and the other replaces them with the
 // final scores.
-func writeChoice(out io.Writer, differences []gradebook.Difference, filling gradebook.Filling, command SheetCommand) {
+func writeChoice(out io.Writer, differences []planreport.Difference, filled gradebook.Result, command SheetCommand) {
 	var toAccept, toReplace []string
 	hasGrade := false
 	for _, d := range differences {
@@ -243,12 +244,12 @@ func writeChoice(out io.Writer, differences []gradebook.Difference, filling grad
 			continue
 		}
 		// Moodle's worksheet shows no penalty, so somebody has typed such a grade, and it has a command of its own.
-		isTyped := filling.IsMoodle && d.AgreeingScore != nil
+		isTyped := filled.IsMoodle && d.AgreeingScore != nil
 		if d.PlatformMayBeRight && !isTyped {
-			toAccept, hasGrade = append(toAccept, d.SheetID), hasGrade || d.IsChanged || d.Score == "" && d.Cell != ""
+			toAccept, hasGrade = append(toAccept, d.Key), hasGrade || d.IsChanged || d.Score == "" && d.Grade != ""
 		}
 		if d.CanReplace && !d.IsConflict {
-			toReplace = append(toReplace, d.SheetID)
+			toReplace = append(toReplace, d.Key)
 		}
 	}
 	if hasGrade {
@@ -259,12 +260,12 @@ func writeChoice(out io.Writer, differences []gradebook.Difference, filling grad
 	}
 	if toReplace != nil {
 		fmt.Fprintf(out, "If the results are right, write the final scores, and upload that file:\n  %s\n",
-			textfmt.Visible(command("fill", "--replace", filling.ReplaceList(toReplace))))
+			textfmt.Visible(command("fill", "--replace", filled.ReplaceList(toReplace))))
 	}
 }
 
 // Verification writes how a sheet compares with the results in book, and reports whether every row agrees.
-func Verification(out io.Writer, verified gradebook.Filling, book class.Grades, command SheetCommand) (agrees bool) {
+func Verification(out io.Writer, verified gradebook.Result, book class.Grades, command SheetCommand) (agrees bool) {
 	differences, withoutRow := splitByRow(verified.Differences)
 	students := textfmt.Plural(verified.Count, "student", "students")
 	switch {
@@ -290,7 +291,7 @@ func Verification(out io.Writer, verified gradebook.Filling, book class.Grades, 
 		}
 	}
 	writeChoice(out, differences, verified, command)
-	if slices.ContainsFunc(differences, func(d gradebook.Difference) bool { return d.CanFill }) {
+	if slices.ContainsFunc(differences, func(d planreport.Difference) bool { return d.CanWrite }) {
 		fmt.Fprintf(out, "To fill this sheet:\n  %s\n", textfmt.Visible(command("fill")))
 		fmt.Fprintln(out, "Then upload the file that it writes, download the sheet again, and verify that.")
 	}
@@ -302,33 +303,33 @@ func Verification(out io.Writer, verified gradebook.Filling, book class.Grades, 
 }
 
 // writeMoodleNotes says what Moodle does with an upload, where the worksheet does not show it.
-func writeMoodleNotes(out io.Writer, filling gradebook.Filling, book class.Grades) {
-	if len(filling.Reopened) > 0 {
+func writeMoodleNotes(out io.Writer, filled gradebook.Result, book class.Grades) {
+	if len(filled.Reopened) > 0 {
 		fmt.Fprintln(out, "Moodle has reopened these submissions since their scores were written, and shows the grades only in its gradebook; check them there:")
-		for _, d := range filling.Reopened {
+		for _, d := range filled.Reopened {
 			fmt.Fprintf(out, "  %s: %s\n", textfmt.Visible(d.Student), cmp.Or(d.Score, "0"))
 		}
 		fmt.Fprintln(out, "Their cells stay empty, because each uploaded grade can cost a student an attempt.")
 	}
-	for _, d := range filling.FilledAttempts {
+	for _, d := range filled.UsedAttempts {
 		fmt.Fprintf(out, "%s has a reopened attempt. If Moodle grants attempts automatically, this grade uses it up; to avoid that, grade the earlier attempt in Moodle.\n", textfmt.Visible(d.Student))
 	}
-	for _, d := range filling.LateDeductions {
+	for _, d := range filled.LateDeductions {
 		fmt.Fprintf(out, "%s is late, and has your deduction of %s. A late penalty in Moodle would come on top of that, and the worksheet does not show it.\n", textfmt.Visible(d.Student), d.LateDeduction)
 		fmt.Fprintf(out, "  to remove your deduction: %s\n", howToRemoveDeduction(book, d.ID))
 	}
-	writeTick(out, filling)
+	writeTick(out, filled)
 }
 
 // writeTick names the box without which Moodle may skip rows of an upload, if there is something to upload.
-func writeTick(out io.Writer, filling gradebook.Filling) {
-	canFill := slices.ContainsFunc(filling.Differences, func(d gradebook.Difference) bool { return d.CanFill })
-	if !filling.IsMoodle || len(filling.Changes) == 0 && !canFill && !filling.HasCorrections {
+func writeTick(out io.Writer, filled gradebook.Result) {
+	canFill := filled.HasDifference(func(d planreport.Difference) bool { return d.CanWrite })
+	if !filled.IsMoodle || len(filled.Changes) == 0 && !canFill && !filled.HasCorrections {
 		return
 	}
 	fmt.Fprintln(out, "Moodle skips a student who was opened in its grader, or got a feedback file, after your "+
 		"download.")
-	if filling.HasCorrections {
+	if filled.HasCorrections {
 		fmt.Fprintln(out, "It may also skip a row that already has a grade or feedback.")
 	}
 	fmt.Fprintln(out, "Tick this box when you upload; Moodle then also replaces grades that were typed since your "+
@@ -339,7 +340,7 @@ func writeTick(out io.Writer, filling gradebook.Filling) {
 
 // writeCaveats is called if a grade sheet agrees with the final scores. It reminds the instructor of what the sheet cannot
 // show: whether students can see their grades and, on Canvas, whether work was handed in after the download.
-func writeCaveats(out io.Writer, verified gradebook.Filling) {
+func writeCaveats(out io.Writer, verified gradebook.Result) {
 	if !verified.IsMoodle {
 		fmt.Fprintln(out, "This sheet does not show work that was handed in after your download; to be sure, download the submissions again.")
 	}

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"isrgrade/cmd/isrgrade/internal/display"
-	"isrgrade/grader/class/gradebook"
+	"isrgrade/grader/class/planreport"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/suggest"
 	"isrgrade/internal/textfmt"
@@ -17,13 +17,13 @@ import (
 // sameSheet is the [display.SheetCommand] of the job.
 func (j *job) sameSheet(name string, flags ...string) string {
 	if name != "fill" {
-		return j.command(name, j.filling.MayBeOld && j.filling.Warnings != nil, flags)
+		return j.command(name, j.filled.MayBeOld && j.filled.Warnings != nil, flags)
 	}
-	lacksZero := slices.ContainsFunc(j.filling.Differences, func(d gradebook.Difference) bool { return d.LacksZero })
+	lacksZero := j.filled.HasDifference(func(d planreport.Difference) bool { return d.LacksZero })
 	if lacksZero || j.ctx.Bool("zero-missing") {
 		flags = append(flags, "--zero-missing")
 	}
-	return j.command(name, j.filling.MayBeOld || j.isStale, append(flags, j.writeFlag()))
+	return j.command(name, j.filled.MayBeOld || j.isStale, append(flags, j.writeFlag()))
 }
 
 // command returns "grades NAME" with the given flags, for the job's sheet or for a new download of it.
@@ -55,7 +55,7 @@ func (j *job) sheetArgs(sheet string) []string {
 
 // writeFlag returns the flag of "grades fill" that writes the safest file that the sheet's platform imports.
 func (j *job) writeFlag() string {
-	if j.filling.AllowsOnlyChanges {
+	if j.filled.AllowsOnlyChanges {
 		return "--write-changes"
 	}
 	return "--write"
@@ -74,12 +74,12 @@ func (j *job) howToVerify() string {
 // describeDoubts says why a sheet is not filled, and how to fill it all the same.
 func (j *job) describeDoubts() string {
 	var lines, conditions []string
-	for _, doubt := range j.filling.Doubts {
-		lines = append(lines, fmt.Sprintf("%s: %s; %s.", j.sheet, doubt.What, doubt.Want))
+	for _, doubt := range j.filled.Doubts {
+		lines = append(lines, fmt.Sprintf("%s: %s; %s.", j.sheet, doubt.What, doubt.Remedy))
 		conditions = append(conditions, doubt.Unless)
 	}
 	advice := "If " + strings.Join(conditions, ", and ")
-	switch toConfirm, toOverwrite := j.filling.ToConfirm, j.filling.ToOverwrite; {
+	switch toConfirm, toOverwrite := j.filled.ToConfirm, j.filled.ToOverwrite; {
 	case toOverwrite != nil:
 		all := j.confirmingCommand(slices.Concat(toConfirm, toOverwrite))
 		lines = append(lines, advice+", write them over the grades that are there:", "  "+all)
@@ -97,7 +97,7 @@ func (j *job) describeDoubts() string {
 
 // confirmingCommand returns "grades fill" with the running command's flags, and the given students added to --replace.
 func (j *job) confirmingCommand(ids []string) string {
-	flags := []string{"--replace", j.filling.ReplaceList(slices.Concat(j.ctx.StringSlice("replace"), ids))}
+	flags := []string{"--replace", j.filled.ReplaceList(slices.Concat(j.ctx.StringSlice("replace"), ids))}
 	for _, name := range []string{"keep", "zero-missing", "write", "write-changes"} {
 		if j.ctx.Bool(name) {
 			flags = append(flags, "--"+name)

@@ -22,7 +22,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
 	"isrgrade/grader/class/attention"
-	"isrgrade/grader/class/gradebook"
+	"isrgrade/grader/class/planreport"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/textfmt"
 )
@@ -32,21 +32,21 @@ func fill(c *console.Console, ctx *cli.Context) error {
 	if ctx.Bool("write") && ctx.Bool("write-changes") {
 		return usage.Errorf("give either --write-changes, for a file to upload, or --write, for the whole sheet")
 	}
-	j, err := newJob(c, ctx, 1, (*gradebook.Sheet).Fill)
+	j, err := newJob(c, ctx, 1)
 	if err != nil {
 		return err
 	}
 	if j.writes() && j.isStale {
 		return usage.Errorf("nothing is written: %s", j.describeAge())
 	}
-	if j.writes() && j.filling.Doubts != nil {
+	if j.writes() && j.filled.Doubts != nil {
 		return usage.Errorf("nothing is written: %s", j.describeDoubts())
 	}
-	isOwnFile := j.book.IsFilledFile(j.sheet, gradebook.Filling{Text: j.download, HasExportedNumbers: true})
+	isOwnFile := j.book.IsFilledFile(j.sheet, j.download, true /* mayBeExport */)
 	if isOwnFile {
-		j.filling.Source = "" // the next command must not take it for a download
+		j.filled.Source = "" // the next command must not take it for a download
 	}
-	if isOwnFile && len(j.filling.Changes) == 0 {
+	if isOwnFile && len(j.filled.Changes) == 0 {
 		c.PrintNotes([]string{j.sheet + " is a file that grades fill wrote, " +
 			"so it does not show what the platform has. Upload it if you have not, and give a new download."})
 		if ctx.Bool("write-changes") { // a file that is still to be uploaded must not be removed as outdated
@@ -55,18 +55,18 @@ func fill(c *console.Console, ctx *cli.Context) error {
 	}
 	defer c.DelayExit()() // Ctrl-C waits for this function to return
 	wasFilled := j.book.HasFilled(j.download)
-	j.filling.File = cmp.Or(ctx.Args().First(), j.defaultFilledName())
+	j.filled.File = cmp.Or(ctx.Args().First(), j.defaultFilledName())
 	if !j.writes() {
-		j.noteStored(j.book.RememberPreview(j.filling, config.FindTrack))
+		j.noteStored(j.book.RememberPreview(j.filled, config.FindTrack))
 	} else if err := j.writeFilled(); err != nil {
 		return err
 	}
 	display.EditedCSV(c.Stderr, j.book.EditedCSV)
-	if err := c.Print(func(out io.Writer) { display.GradeChanges(out, j.filling, j.book, j.sameSheet) }); err != nil {
+	if err := c.Print(func(out io.Writer) { display.GradeChanges(out, j.filled, j.book, j.sameSheet) }); err != nil {
 		return err
 	}
 	j.printWarnings()
-	if j.filling.Doubts == nil {
+	if j.filled.Doubts == nil {
 		j.adviseNext(wasFilled)
 	}
 	return nil
@@ -91,10 +91,10 @@ func (j *job) adviseNext(wasFilled bool) {
 			"the new one: an old download does not show the grades that were given since.\n", textfmt.Visible(j.sheet))
 	}
 	switch {
-	case j.filling.IsRoster && !j.writes():
+	case j.filled.IsRoster && !j.writes():
 		fmt.Fprintln(w, "Nothing is written yet; --write writes the roster with a new column of scores.")
-	case j.filling.IsRoster:
-		fmt.Fprintf(w, "Written to %s, with a new column of scores.\n", textfmt.Visible(j.filling.File))
+	case j.filled.IsRoster:
+		fmt.Fprintf(w, "Written to %s, with a new column of scores.\n", textfmt.Visible(j.filled.File))
 	case !j.writes():
 		fmt.Fprintf(w, "Nothing is written yet; %s writes the file to upload.\n", j.writeFlag())
 	default:
@@ -104,26 +104,26 @@ func (j *job) adviseNext(wasFilled bool) {
 
 // adviseUpload is the part of adviseNext for a platform's sheet that was written.
 func (j *job) adviseUpload() {
-	w, filling := j.c.Stderr, j.filling
-	if filling.Risks != nil {
+	w, filled := j.c.Stderr, j.filled
+	if filled.Risks != nil {
 		remedy := "Fill a fresh download, and upload it at once"
-		if filling.AllowsOnlyChanges {
+		if filled.AllowsOnlyChanges {
 			remedy = "For a file without that risk, give --write-changes instead of --write"
 		}
 		fmt.Fprintf(w, "warning: an upload of the whole sheet can %s. %s.\n",
-			strings.Join(filling.Risks, ", and "), remedy)
+			strings.Join(filled.Risks, ", and "), remedy)
 	}
-	done := "Written to " + textfmt.Visible(filling.File) + "."
-	if filling.Text == nil {
+	done := "Written to " + textfmt.Visible(filled.File) + "."
+	if filled.Text == nil {
 		done = "No file is written."
 	}
 	switch {
-	case len(filling.Changes) > 0:
+	case len(filled.Changes) > 0:
 		fmt.Fprintf(w, "%s\nNext, upload it, %s\n", done, j.howToVerify())
 	case attention.NeedsAttention(j.book.Index()).NeedsDownload():
 		fmt.Fprintf(w, "%s\n%s\n", done, display.NextDownload)
-	case slices.ContainsFunc(filling.Differences, func(d gradebook.Difference) bool { return d.CanReplace }),
-		filling.HoldsAnybody():
+	case filled.HasDifference(func(d planreport.Difference) bool { return d.CanReplace }),
+		filled.HoldsAnybody():
 		fmt.Fprintf(w, "%s No cell changes, so there is nothing to upload yet; choose among the commands above.\n",
 			done)
 	default:
@@ -148,16 +148,16 @@ func (j *job) defaultFilledName() string {
 // writeFilled atomically writes the filled sheet or, if there is nothing to write, removes the outdated one. It touches
 // an existing file only if "grades fill" wrote that file from the same output folder, and nobody has edited it since.
 func (j *job) writeFilled() error {
-	name := j.filling.File
+	name := j.filled.File
 	inputs := outfile.Inputs{j.sheet}
 	if err := inputs.Check(name); err != nil {
 		return err
 	}
-	if j.filling.Text == nil {
+	if j.filled.Text == nil {
 		if err := j.removeOutdated(inputs, slices.Compact([]string{name, j.defaultFilledName()})); err != nil {
 			return err
 		}
-		j.noteStored(j.book.RememberFilled(j.download, j.filling, config.FindTrack))
+		j.noteStored(j.book.RememberFilled(j.download, j.filled, config.FindTrack))
 		return nil
 	}
 	if _, err := os.Lstat(name); !errors.Is(err, fs.ErrNotExist) && !j.book.HasWritten(name) {
@@ -165,13 +165,13 @@ func (j *job) writeFilled() error {
 			"give another name for the filled sheet, as the last argument", name)
 	}
 	osfile.RemoveLeftovers(filepath.Dir(name), func(destination string) bool { return destination == filepath.Base(name) })
-	return inputs.ReplaceAfter(j.record, name, j.filling.Text, osfile.PrivateMode(filepath.Dir(name)))
+	return inputs.ReplaceAfter(j.record, name, j.filled.Text, osfile.PrivateMode(filepath.Dir(name)))
 }
 
 // record stores the filled grades in the output folder. No file may be uploaded without that, because the next fill
 // would take its grades for somebody else's.
 func (j *job) record() error {
-	err := j.book.RememberFilled(j.download, j.filling, config.FindTrack)
+	err := j.book.RememberFilled(j.download, j.filled, config.FindTrack)
 	if err != nil && !errors.As(err, new(*class.ReportsError)) {
 		const text = "nothing is written, because the output folder cannot record the grades: %w"
 		return exit.ClassError(fmt.Errorf(text, err))

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 	"time"
 
 	"github.com/urfave/cli/v2"
@@ -12,8 +13,8 @@ import (
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
-	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/gradebook"
+	"isrgrade/grader/class/gradeplan"
 	"isrgrade/internal/inputfile"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/suggest"
@@ -28,7 +29,7 @@ type job struct {
 	book     class.Grades
 	sheet    string // the file that --sheet names, or else the remembered one
 	download []byte // its content
-	filling  gradebook.Filling
+	filled   gradebook.Result
 
 	isStale  bool // the download was filled before, and is too old to be filled again
 	isStored bool // the output folder now remembers the sheet and its flags
@@ -38,12 +39,8 @@ type job struct {
 // file has probably been uploaded, and the platform may have newer grades.
 const maxDownloadAge = time.Hour
 
-// A sheetProcess is the method of [gradebook.Sheet] that a subcommand of "grades" applies to a grade sheet: Fill or
-// Verify.
-type sheetProcess func(*gradebook.Sheet, []assessment.Assessment, gradebook.Options) (gradebook.Filling, error)
-
-// newJob reads the results and the sheet, and applies process to them.
-func newJob(c *console.Console, ctx *cli.Context, maxArgs int, process sheetProcess) (*job, error) {
+// newJob reads the results and the sheet, and fills or verifies it in memory.
+func newJob(c *console.Console, ctx *cli.Context, maxArgs int) (*job, error) {
 	j := &job{c: c, ctx: ctx, sheet: ctx.String("sheet")}
 	if ctx.String("results") == "" || ctx.NArg() > maxArgs {
 		return nil, j.askFor("the results and the sheet", "graded")
@@ -58,21 +55,28 @@ func newJob(c *console.Console, ctx *cli.Context, maxArgs int, process sheetProc
 	if err := j.findUnseen(); err != nil {
 		return nil, err
 	}
-	if j.filling, err = process(sheet, j.book.Results, j.options()); err != nil {
+	if j.filled, err = j.book.FillSheet(sheet, j.options()); err != nil {
 		return nil, usage.Wrap(err)
 	}
-	// Unknown lists the submissions without a row in the sheet, and Names has those with one. If no submission has a
-	// row, the sheet is probably that of another assignment.
-	if unknown := j.filling.Unknown; len(unknown) > 0 && len(j.filling.Names) == 0 {
-		const advice = "give the sheet of this assignment or, if the submissions have other ids such as GitHub's " +
-			"user names, run batch with a --roster that has both (the columns id and github_username)"
-		const text = "%s: no row matches any submission, such as %s; %s"
-		return nil, usage.Errorf(text, j.sheet, textfmt.Visible(unknown[0]), advice)
+	if err := j.checkSomeRowMatches(); err != nil {
+		return nil, err
 	}
-	if info, err := os.Stat(j.sheet); err == nil && j.filling.IsDownload && j.book.HasFilled(j.download) {
+	if info, err := os.Stat(j.sheet); err == nil && j.filled.IsDownload && j.book.HasFilled(j.download) {
 		j.isStale = info.Mode().IsRegular() && time.Since(info.ModTime()) > maxDownloadAge
 	}
 	return j, nil
+}
+
+// checkSomeRowMatches refuses a sheet in which no submission has a row. It is probably that of another assignment.
+func (j *job) checkSomeRowMatches() error {
+	plan := j.filled.Plan
+	if plan.Doubtful == nil || slices.ContainsFunc(plan.Items, func(it gradeplan.Item) bool { return it.Matched != nil }) {
+		return nil
+	}
+	const advice = "give the sheet of this assignment or, if the submissions have other ids such as GitHub's " +
+		"user names, run batch with a --roster that has both (the columns id and github_username)"
+	const text = "%s: no row matches any submission, such as %s; %s"
+	return usage.Errorf(text, j.sheet, textfmt.Visible(plan.Doubtful[0].Person().Label()), advice)
 }
 
 // askFor returns the error for a command that lacks a flag.
@@ -125,11 +129,18 @@ func (j *job) options() gradebook.Options {
 	if ctx.IsSet("column") && ctx.String("column") == "" {
 		last.Column, last.PlainColumn = "", ""
 	}
-	return j.book.SheetOptions(gradebook.Options{
-		Column: ctx.String("column"), Scale: ctx.Bool("scale"), Last: last,
-		Keep: ctx.Bool("keep"), ZeroMissing: ctx.Bool("zero-missing"), OnlyChanges: ctx.Bool("write-changes"),
-		Accept: ctx.StringSlice("accept"), Replace: ctx.StringSlice("replace"), WasFilled: j.book.HasFilled(j.download),
-	})
+	return gradebook.Options{
+		Choices: choices(ctx), Column: ctx.String("column"), Last: last, OnlyChanges: ctx.Bool("write-changes"),
+		WasWritten: j.book.HasFilled(j.download),
+	}
+}
+
+func choices(ctx *cli.Context) gradeplan.Choices {
+	return gradeplan.Choices{
+		Verify: ctx.Command.Name == "verify",
+		Scale:  ctx.Bool("scale"), Keep: ctx.Bool("keep"), ZeroMissing: ctx.Bool("zero-missing"),
+		Accept: ctx.StringSlice("accept"), Replace: ctx.StringSlice("replace"),
+	}
 }
 
 // findUnseen looks for work that the last batch did not see. If that fails, it refuses only to give zeros
@@ -158,14 +169,14 @@ func (j *job) noteStored(err error) {
 	if err != nil {
 		fmt.Fprintf(j.c.Stderr, "note: %s\n", textfmt.Visible(err.Error()))
 	}
-	j.isStored = j.book.Folder() != "" && j.filling.Doubts == nil
+	j.isStored = j.book.Folder() != "" && j.filled.Doubts == nil
 }
 
 func (j *job) printWarnings() {
-	for _, warning := range j.filling.Warnings {
+	for _, warning := range j.filled.Warnings {
 		fmt.Fprintf(j.c.Stderr, "warning: %s.\n", textfmt.Visible(warning))
 	}
-	if j.filling.Doubts != nil {
+	if j.filled.Doubts != nil {
 		fmt.Fprintf(j.c.Stderr, "warning: %s\n", j.describeDoubts())
 	}
 }

@@ -3,7 +3,6 @@ package gradescmd
 import (
 	"fmt"
 	"io"
-	"slices"
 
 	"github.com/urfave/cli/v2"
 
@@ -14,14 +13,14 @@ import (
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class/attention"
-	"isrgrade/grader/class/gradebook"
+	"isrgrade/grader/class/planreport"
 	"isrgrade/internal/suggest"
 	"isrgrade/internal/textfmt"
 )
 
 func verify(c *console.Console, ctx *cli.Context) error {
 	defer setup.WatchConversion(c, ctx.String("results"))()
-	j, err := newJob(c, ctx, 0, (*gradebook.Sheet).Verify)
+	j, err := newJob(c, ctx, 0)
 	if err != nil {
 		return err
 	}
@@ -29,10 +28,10 @@ func verify(c *console.Console, ctx *cli.Context) error {
 		return err
 	}
 	defer c.DelayExit()() // Ctrl-C waits for this function to return
-	j.noteStored(j.book.RememberVerified(j.filling, config.FindTrack))
+	j.noteStored(j.book.RememberVerified(j.filled, config.FindTrack))
 	display.EditedCSV(c.Stderr, j.book.EditedCSV)
 	agrees := false
-	err = c.Print(func(out io.Writer) { agrees = display.Verification(out, j.filling, j.book, j.sameSheet) })
+	err = c.Print(func(out io.Writer) { agrees = display.Verification(out, j.filled, j.book, j.sameSheet) })
 	j.printWarnings()
 	j.noteKnownFile()
 	if agrees && j.book.Folder() != "" && len(attention.NeedsAttention(j.book.Index())) > 0 {
@@ -47,9 +46,9 @@ func verify(c *console.Console, ctx *cli.Context) error {
 
 // checkVerifiable refuses a file that does not show what the platform has, and an --accept that cannot be stored.
 func (j *job) checkVerifiable() error {
-	isOwnFile := j.book.IsFilledFile(j.sheet, j.filling)
+	isOwnFile := j.book.IsFilledFile(j.sheet, j.filled.Text, j.filled.HasExportedNumbers)
 	switch {
-	case isOwnFile && j.filling.IsPlain:
+	case isOwnFile && j.filled.IsPlain:
 		return usage.Errorf("%s is a list of scores that grades fill wrote, and verify checks only a platform's "+
 			"download; to bring the list up to date, run the same grades fill again", j.sheet)
 	case isOwnFile:
@@ -66,7 +65,7 @@ func (j *job) checkVerifiable() error {
 // noteKnownFile says so if the verified sheet may not be a new download.
 func (j *job) noteKnownFile() {
 	wasFilled := j.book.HasFilled(j.download)
-	canFill := slices.ContainsFunc(j.filling.Differences, func(d gradebook.Difference) bool { return d.CanFill })
+	canFill := j.filled.HasDifference(func(d planreport.Difference) bool { return d.CanWrite })
 	var remark string
 	switch {
 	case wasFilled && canFill:
