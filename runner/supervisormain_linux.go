@@ -130,7 +130,7 @@ func buildRoot(config sandboxConfig) error {
 		return fmt.Errorf("set the host name: %w", err)
 	}
 	return view.Build(view.Plan{
-		Base: config.Base, System: systemPaths(), Read: config.Spec.Read, Write: config.Spec.Write,
+		Base: config.Base, System: SystemPaths(), Read: config.Spec.Read, Write: config.Spec.Write,
 		Temporary: config.Writable, Size: config.Limits.Scratch,
 	})
 }
@@ -257,6 +257,6 @@ func (s *supervisor) threadRules() restrict.Rules {
 		rules.Read = []string{"/"}
 		return rules
 	}
-	rules.Read = append(append(systemPaths(), publicProcFiles()...), config.Spec.Read...)
+	rules.Read = append(append(SystemPaths(), publicProcFiles()...), config.Spec.Read...)
 	return rules
 }

@@ -1,8 +1,8 @@
 package runner
 
-// systemPaths returns what every program may read and execute: system programs, libraries, and
+// SystemPaths returns what every program may read and execute: system programs, libraries, and
 // the few settings that loaders and runtimes need. None holds user data or secrets.
-func systemPaths() []string {
+func SystemPaths() []string {
 	return []string{
 		"/usr", "/bin", "/sbin", "/lib", "/lib32", "/lib64", "/libx32",
 		"/nix/store", "/gnu/store",

@@ -4,6 +4,7 @@ package main
 
 import (
 	"context"
+	"fmt"
 	"os"
 	"os/signal"
 	"runtime"
@@ -12,6 +13,7 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cmd/isrgrade/internal/console"
+	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/cmd/isrgrade/internal/rootcmd"
 )
 
@@ -20,11 +22,16 @@ import (
 var commit string
 
 func main() {
+	token, err := console.TakeToken()
+	if err != nil {
+		fmt.Fprintf(os.Stderr, "isrgrade: %s\n", err)
+		os.Exit(exit.JudgeError)
+	}
 	reserve := make([]byte, gcReserve)
 	console.EnableEscapeSequences()
 	cli.HelpPrinter = rootcmd.PrintHelp
 	ctx, _ := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	c := &console.Console{Stdin: os.Stdin, Stdout: os.Stdout, Stderr: os.Stderr, Commit: commit}
+	c := &console.Console{Stdin: os.Stdin, Stdout: os.Stdout, Stderr: os.Stderr, Commit: commit, MoodleToken: token}
 	go c.ExitOnInterrupt(ctx)
 	status := rootcmd.Run(ctx, c, os.Args)
 	runtime.KeepAlive(reserve)

@@ -38,6 +38,7 @@ jobs: 3
 allow-read: [cases]
 locate: true
 site: https://example.org/
+moodle: https://moodle.example.edu/mod/assign/view.php?id=42
 title: Spring
 roster: roster.csv
 overrides: {ada: {points: 1, note: for Ada alone}}
@@ -119,7 +120,7 @@ func TestIntegrationEveryKeySurvivesEveryExportThatMayHaveIt(t *testing.T) {
 
 // secretsIn returns those secrets of everyKey that the text files of an export contain.
 func secretsIn(t *testing.T, dir string) (found []string) {
-	secret := regexp.MustCompile(`987654321|From the folder hidden|for Ada alone`)
+	secret := regexp.MustCompile(`987654321|From the folder hidden|for Ada alone|moodle\.example\.edu`)
 	err := filepath.WalkDir(dir, func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() {
 			return err

@@ -110,7 +110,7 @@ func (r *guideReader) shell(t *testing.T, commands string) string {
 	}
 	t.Helper()
 	commands = strings.ReplaceAll(commands, documentedMoodle, r.moodle.URL)
-	printed := runCommand(t, r.dir, commands, "MOODLE_TOKEN="+r.moodle.Token(), "XDG_CONFIG_HOME="+t.TempDir())
+	printed := runCommand(t, r.dir, commands, "MOODLE_TOKEN="+r.moodle.Token(), "XDG_CONFIG_HOME="+r.dir+".config")
 	return strings.ReplaceAll(printed, r.moodle.URL, documentedMoodle)
 }
 

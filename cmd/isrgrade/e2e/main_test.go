@@ -56,6 +56,10 @@ func runTests(m *testing.M) int {
 		fmt.Fprintln(os.Stderr, err)
 		return 1
 	}
+	if err := isolateLogin(filepath.Join(dir, "config")); err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		return 1
+	}
 	// With the default, the lines that a test finds would depend on the load of the machine.
 	if err := os.Setenv(config.LocateWaitVariable, "5m"); err != nil {
 		fmt.Fprintln(os.Stderr, err)
@@ -96,6 +100,16 @@ func raiseParallelism() error {
 		return nil
 	}
 	return flag.Set(parallel, strconv.Itoa(2*runtime.NumCPU()))
+}
+
+// isolateLogin keeps the tests from using or removing the user's token for Moodle. Go keeps its own settings.
+func isolateLogin(configFolder string) error {
+	if user, err := os.UserConfigDir(); err == nil && os.Getenv("GOENV") == "" {
+		if err := os.Setenv("GOENV", filepath.Join(user, "go", "env")); err != nil {
+			return err
+		}
+	}
+	return errors.Join(os.Setenv("XDG_CONFIG_HOME", configFolder), os.Unsetenv("MOODLE_TOKEN"))
 }
 
 // keepGoCache pins GOCACHE before XDG_CACHE_HOME is changed. With an empty cache, Go

@@ -33,6 +33,20 @@ type Assignment struct {
 // IsBlind reports whether the students' identities are still hidden.
 func (a Assignment) IsBlind() bool { return a.BlindMarking && !a.RevealIdentities }
 
+// CheckPoints returns an error unless the assignment is graded by a plain number of points.
+func (a Assignment) CheckPoints() error {
+	const text = `the assignment on Moodle %s, and isrgrade gives points; in its settings, choose %s`
+	switch {
+	case a.MaxGrade < 0:
+		return fmt.Errorf(text, "is graded on a scale", `the type "Point"`)
+	case a.MaxGrade == 0:
+		return fmt.Errorf(text, "has no grade", `the type "Point"`)
+	case a.GradingMethod != "":
+		return fmt.Errorf(text, "is graded by a rubric or a marking guide", `the method "Simple direct grading"`)
+	}
+	return nil
+}
+
 // TakesFeedbackFiles reports whether the feedback type for files is switched on.
 func (a Assignment) TakesFeedbackFiles() bool {
 	type config = struct{ Plugin, Subtype, Name, Value string }

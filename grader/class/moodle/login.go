@@ -2,7 +2,11 @@ package moodle
 
 import (
 	"context"
+	"crypto/md5"
+	"encoding/base64"
+	"fmt"
 	"net/url"
+	"strings"
 )
 
 // Service is the name of the web service that a teacher can use without an administrator's help.
@@ -13,7 +17,8 @@ type PublicConfig struct {
 	WWWRoot                                   string // the site's address, as it spells it
 	SiteName                                  string
 	EnableWebServices, EnableMobileWebService bool
-	TypeOfLogin                               int // 1 for a password; 2 or 3 for single sign-on in a browser
+	TypeOfLogin                               int        // 1 for a password; 2 or 3 for single sign-on in a browser
+	IdentityProviders                         []struct{} // the other ways to log in, such as OAuth 2
 	LaunchURL                                 string
 }
 
@@ -38,6 +43,31 @@ func (c *Client) PublicConfig(ctx context.Context) (PublicConfig, error) {
 		return PublicConfig{}, ErrServiceOff
 	}
 	return *reply[0].Data, nil
+}
+
+// UsesBrowser reports whether the site has single sign-on, so that it takes no password.
+func (p PublicConfig) UsesBrowser() bool { return p.TypeOfLogin > 1 }
+
+// LaunchPage returns the page of the site that shows a link with the token after a login in the browser. The passport is
+// a random text, which ties the link to this request.
+func (p PublicConfig) LaunchPage(site, passport string) string {
+	page := p.LaunchURL // An administrator can rename the folder "admin".
+	if !isOfSite(site, page) {
+		page = site + "/admin/tool/mobile/launch.php"
+	}
+	return page + "?" + url.Values{"service": {Service}, "passport": {passport}, "confirmed": {"1"}}.Encode()
+}
+
+// TokenInLink returns the token in the link that [PublicConfig.LaunchPage] has shown for a passport. It returns false
+// for any other text, such as the link of another site.
+func (p PublicConfig) TokenInLink(link, passport string) (string, bool) {
+	_, encoded, _ := strings.Cut(strings.TrimSpace(link), "://token=")
+	decoded, err := base64.StdEncoding.DecodeString(encoded)
+	parts := strings.Split(string(decoded), ":::")
+	if err != nil || len(parts) < 2 || parts[0] != fmt.Sprintf("%x", md5.Sum([]byte(p.WWWRoot+passport))) {
+		return "", false
+	}
+	return parts[1], true
 }
 
 // RequestToken returns the token of a user. It asks only once, since failed logins can lock an account. The error is

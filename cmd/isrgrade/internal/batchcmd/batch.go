@@ -19,6 +19,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/cmd/isrgrade/internal/exit"
+	"isrgrade/cmd/isrgrade/internal/moodlelogin"
 	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
@@ -89,6 +90,9 @@ func run(c *console.Console, ctx *cli.Context) error {
 
 // grade carries out the plan, and prints the summary. The argument layout is that of the download.
 func grade(c *console.Console, ctx *cli.Context, cfg config.Config, plan class.Plan, layout string) error {
+	if err := moodlelogin.Protect(c, cfg); err != nil {
+		return err
+	}
 	bar := display.NewBatchProgress(c.Stderr)
 	plan.Watch = bar.Callbacks()
 	result, err := class.Run(ctx.Context, plan)

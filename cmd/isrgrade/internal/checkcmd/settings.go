@@ -10,6 +10,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/cmdflag"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/console"
+	"isrgrade/cmd/isrgrade/internal/moodlelogin"
 	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
@@ -73,6 +74,9 @@ func newCheckSettings(c *console.Console, ctx *cli.Context, program toolchain.Su
 	s.open, s.jobs = console.NewOpener(settings.Confine), max(1, min(settings.Jobs, s.cases.suite.Len()))
 	if s.asBatch {
 		s.open = console.NewClassOpener(settings.Confine, c.Stderr)
+		if err := moodlelogin.Protect(c, s.config); err != nil {
+			return s, err
+		}
 	}
 	if ctx.Bool("fail-fast") {
 		s.jobs = 1

@@ -49,6 +49,7 @@ type Config struct {
 	// Only the batch command uses the following fields.
 	Locate    bool      `yaml:"locate,omitempty"` // whether to search for the faulty line
 	Site      string    `yaml:"site,omitempty"`   // the web site that the pages link to
+	Moodle    string    `yaml:"moodle,omitempty"` // the address of the assignment's page
 	Title     string    `yaml:"title,omitempty"`
 	Roster    string    `yaml:"roster,omitempty"`
 	Overrides Overrides `yaml:"overrides,omitempty"`

@@ -69,6 +69,7 @@ func Keys() []Key {
 		{Name: "allow-read", Flag: "allow-read", Traits: Stored},
 		{Name: "locate", Flag: "locate", Traits: Stored},
 		{Name: "site", Flag: "site", Traits: Stored},
+		{Name: MoodleKey, Traits: Stored},
 		{Name: "title", Flag: "title", Traits: OfClass},
 		{Name: "roster", Flag: "roster", Traits: OfClass},
 		{Name: "overrides", Traits: OfClass | AffectsGrades},

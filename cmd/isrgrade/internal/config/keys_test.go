@@ -58,7 +58,7 @@ func TestDifferentKeysNamesEachSettingThatAffectsGrades(t *testing.T) {
 		},
 		"": {
 			"dialect: handout", "show: none", "jobs: 1", "title: Spring", "suites: {edition: 1}",
-			"output-penalty: 10",
+			"output-penalty: 10", "moodle: https://moodle.example.edu/mod/assign/view.php?id=42",
 		},
 	} {
 		for _, text := range texts {

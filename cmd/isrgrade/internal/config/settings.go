@@ -100,6 +100,9 @@ func (c *Config) Validate() (Settings, error) {
 	if _, err := c.outputPenalty(); err != nil {
 		return settings, err
 	}
+	if err := c.checkMoodle(); err != nil {
+		return settings, err
+	}
 	if c.Jobs < 0 {
 		return settings, c.errorAt("jobs", "give 1 or more, or 0 for one per processor", "it is %d", c.Jobs)
 	}

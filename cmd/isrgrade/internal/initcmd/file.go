@@ -4,13 +4,11 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/urfave/cli/v2"
-
 	"isrgrade/cases"
 	"isrgrade/cases/dialect"
 	"isrgrade/cmd/isrgrade/internal/config"
-	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 )
 
 const configTemplate = `# The settings of one assignment. Keep this file from students.
@@ -49,17 +47,13 @@ func dialectLine(value string) string {
 	return "dialect: " + value + "\n"
 }
 
-// pointsLine returns the key points. Without the flag, it is a comment: a stated total tells decide that a bare number
+// pointsLine returns the key points. Without a total, it is a comment: a stated total tells decide that a bare number
 // is of that total, whatever the sheet's maximum.
-func pointsLine(ctx *cli.Context) (string, error) {
-	if !ctx.IsSet("points") {
-		return "# points: 100", nil
+func pointsLine(total *result.Total) string {
+	if total == nil {
+		return "# points: 100"
 	}
-	total, err := config.ParseTotal(ctx.String("points"))
-	if err != nil {
-		return "", usage.Errorf("--points is %w", err)
-	}
-	return "points: " + total.String(), nil
+	return "points: " + total.String()
 }
 
 // weightLines returns the default weights of the stages and the hidden cases, as comments.

@@ -96,6 +96,9 @@ func privateFolders() []string {
 	if home, err := os.UserHomeDir(); err == nil {
 		private = append(private, home)
 	}
+	if settings, err := os.UserConfigDir(); err == nil { // it may hold tokens
+		private = append(private, settings)
+	}
 	for _, folder := range slices.Clone(private) {
 		if resolved, err := filepath.EvalSymlinks(folder); err == nil {
 			private = append(private, resolved)
