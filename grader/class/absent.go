@@ -13,11 +13,9 @@ import (
 )
 
 // This file handles students without a submission: those who never had one ("absent"), and those whose submission has left the
-// class's folder ("gone"). The instructor can still give them points, with an override in the configuration file or
-// with "isrgrade decide".
+// class's folder ("gone"). The instructor can still give them points with "isrgrade decide".
 
-// isAbsent reports whether the submission is a placeholder for a student who has no submission, but gets points
-// from an override.
+// isAbsent reports whether the submission is a placeholder for a student who has no submission, but gets points.
 func (e Submission) isAbsent() bool { return e.Program == "" && len(e.Files) == 0 }
 
 // currentStudents returns the students who belong to the class in this run: one for each submission, and then the students on the
@@ -28,27 +26,18 @@ func (p Plan) currentStudents() []students.Student {
 }
 
 // withAbsent returns the given submissions, and a placeholder for each student who has no submission but whose
-// points the instructor has set. The points come from an override, or from one of the given "isrgrade decide" commands.
+// points the instructor has set with one of the commands.
 func (p Plan) withAbsent(given []Submission, commands map[string]decision.Record) []Submission {
 	submissions := slices.Clip(given)
 	isListed := map[string]bool{}
 	for _, submission := range given {
 		isListed[submission.ID] = true
 	}
-	add := func(submission Submission, points *result.Points) {
-		if points != nil && !isListed[submission.ID] {
-			isListed[submission.ID] = true
-			submissions = append(submissions, submission)
-		}
-	}
-	for _, submission := range p.Students.missingSubmissions(p.Roster) {
-		add(submission, p.Overrides[submission.ID].Points)
-	}
-	for _, c := range commands {
+	for id, c := range commands {
 		// A shard ignores the commands here, because the other shards may not have them, and all shards of a class must have
 		// the same submissions.
-		if p.Shard.Count <= 1 {
-			add(submissionOf(c.Student), c.Adjustment.Points)
+		if p.Shard.Count <= 1 && c.Adjustment.Points != nil && !isListed[id] {
+			submissions = append(submissions, submissionOf(c.Student))
 		}
 	}
 	if order := downloadname.IDOrder(); len(submissions) > len(given) {
@@ -62,9 +51,7 @@ func (p Plan) withAbsent(given []Submission, commands map[string]decision.Record
 // exactly while the instructor has set points for that student. syncAbsent records a result for each new placeholder,
 // and returns m with the updated submissions.
 func (s *session) syncAbsent(m manifest.Manifest) (manifest.Manifest, error) {
-	kept := slices.DeleteFunc(slices.Clone(s.class), func(e Submission) bool {
-		return e.isAbsent() && m.Overrides[e.ID].Points == nil
-	})
+	kept := slices.DeleteFunc(slices.Clone(s.class), Submission.isAbsent)
 	s.setClass(s.plan.withAbsent(kept, s.store.Commands))
 	for _, submission := range s.submissions {
 		if !submission.isAbsent() || s.hasResult(submission.ID) || slices.Contains(m.Ungraded, submission.ID) {

@@ -149,9 +149,7 @@ func (b *batch) manifest() manifest.Manifest {
 		OtherEdition:  s.plan.Stated.OtherEdition,
 		PublicDigests: s.plan.Grading.PublicDigests,
 
-		Overrides:       s.plan.Overrides,
-		MergedOverrides: s.previous.MergedOverrides,
-		Programs:        b.gradedPrograms(),
+		Programs: b.gradedPrograms(),
 	}
 }
 

@@ -107,7 +107,7 @@ func findStudents(names []string, m manifest.Manifest, store decision.Store, pla
 		if err != nil {
 			return nil, err
 		}
-		if !store.Has(student.ID) {
+		if !store.Commands[student.ID].Exists() {
 			student, _ = known.Find(present.CurrentID(student))
 		}
 		if !isFound[student.ID] {
@@ -185,10 +185,7 @@ func (s *session) record(request Request, student students.Student, m manifest.M
 		s.store.Add(s.store.Commands[student.ID].WithNote(request.Adjustment.Note, s.stamp))
 		return
 	}
-	record := decision.Record{
-		Kind: decision.Undone, Student: student.Identity(), Facts: facts, Stamp: s.stamp,
-		AcceptedOverride: m.Overrides[student.ID],
-	}
+	record := decision.Record{Kind: decision.Undone, Student: student.Identity(), Facts: facts, Stamp: s.stamp}
 	if request.Undo {
 		s.store.Add(record)
 	}
@@ -206,8 +203,7 @@ func (s *session) record(request Request, student students.Student, m manifest.M
 func effectOf(
 	student students.Student, old, next decision.Record, m manifest.Manifest, shown decision.Facts,
 ) Effect {
-	override := m.Overrides[student.ID]
-	was, now := old.CombinedWith(override), next.CombinedWith(override)
+	was, now := old.Adjustment, next.Adjustment
 	effect := Effect{
 		Student: student.Person(), Before: was.Score(shown, m.Total), After: now.Score(shown, m.Total), Total: m.Total,
 		IsGroup: len(student.Members) > 1, Was: old.In(m.Total).Describe(), Does: next.In(m.Total).Describe(),

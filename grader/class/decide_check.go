@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 
-	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/class/refusal"
@@ -16,7 +15,7 @@ import (
 
 // checkRequest refuses a request that cannot be carried out for a student.
 func (s *session) checkRequest(request Request, student students.Student, m manifest.Manifest) error {
-	if err := s.checkEarlierDecision(request, student, m); err != nil || request.onlyUndoes() {
+	if err := s.checkEarlierDecision(request, student); err != nil || request.onlyUndoes() {
 		return err
 	}
 	wanted := request.Adjustment
@@ -27,17 +26,12 @@ func (s *session) checkRequest(request Request, student students.Student, m mani
 }
 
 // checkEarlierDecision refuses to undo a command, or to change its note, if there is none.
-func (s *session) checkEarlierDecision(request Request, student students.Student, m manifest.Manifest) error {
-	who, override := student.Person().Label(), m.Overrides[student.ID]
-	old, hasCommand := s.store.Commands[student.ID]
-	removeThere := "remove it there, and " + attention.BatchAdvice(m.Config)
+func (s *session) checkEarlierDecision(request Request, student students.Student) error {
+	who := student.Person().Label()
+	_, hasCommand := s.store.Commands[student.ID]
 	switch {
-	case request.Undo && !hasCommand && override != decision.Adjustment{}:
-		return requestError(removeThere, "%s has only an override in %s", who, configName(m))
 	case request.Undo && !hasCommand:
 		return requestError("without an ID, isrgrade decide lists the decisions", "%s has no decision to undo", who)
-	case request.onlyChangesNote() && request.ClearNote && override.Note != "" && old.Adjustment.Note == "":
-		return requestError(removeThere, "the note of %s is in %s", who, configName(m))
 	case request.onlyChangesNote() && !hasCommand:
 		const remedy = "add --accept, --points, --deduct or --program"
 		return requestError(remedy, "%s has no decision whose note could change", who)
@@ -57,16 +51,13 @@ func checkShard(wanted decision.Adjustment, student students.Student, m manifest
 	return nil
 }
 
-// checkGradeChange refuses to change a grade that an override has changed, or that does not exist.
+// checkGradeChange refuses to change a grade that does not exist.
 func (s *session) checkGradeChange(wanted decision.Adjustment, student students.Student, m manifest.Manifest) error {
-	who, override := student.Person().Label(), m.Overrides[student.ID]
+	who := student.Person().Label()
 	measured := decision.Adjustment{}.Score(s.store.Shown[student.ID], m.Total)
 	switch {
 	case !wanted.ChangesGrade():
 		return nil
-	case override.ChangesGrade():
-		return requestError("change it there, or first remove it and "+attention.BatchAdvice(m.Config),
-			"%s already has an override in %s (%s)", who, configName(m), override.In(m.Total).Describe())
 	case slices.Contains(m.Ungraded, student.ID):
 		return requestError("run batch first", "%s has no current result", who)
 	case wanted.Deduct != nil && wanted.Program == "" && measured == nil:
@@ -127,7 +118,3 @@ func checkProgram(in string, student students.Student, program string) error {
 func requestError(remedy, format string, args ...any) error {
 	return &refusal.Error{What: textfmt.Visible(fmt.Sprintf(format, args...)), Want: textfmt.Visible(remedy)}
 }
-
-// configName returns the path of the configuration file for use in a message, or a general phrase if the path is
-// unknown.
-func configName(m manifest.Manifest) string { return cmp.Or(m.Config.Path, "your configuration file") }

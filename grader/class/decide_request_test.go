@@ -45,7 +45,6 @@ type requestForAda struct {
 
 	// These fields describe the output folder.
 	absent, noScore, ungraded bool
-	overridden                bool                 // An override in grading.yaml has points and a note.
 	decided                   *decision.Adjustment // An earlier command has set this.
 	shard                     manifest.Shard
 	stored                    *assessment.Assessment
@@ -68,9 +67,6 @@ func (r requestForAda) advice(t *testing.T) string {
 	run := manifest.Manifest{Submissions: []students.Student{ada}, Shard: r.shard}
 	if r.ungraded {
 		run.Ungraded = []string{"ada"}
-	}
-	if r.overridden {
-		run.Overrides = map[string]decision.Adjustment{"ada": {Points: new(result.Points(1)), Note: "oral"}}
 	}
 	set := decision.Adjustment{Points: r.points, Deduct: r.deduct, Program: r.program, Note: r.note, Reviewed: r.accept}
 	request := Request{Adjustment: set, Undo: r.undo, Bonus: r.bonus, ClearNote: r.clearNote}
@@ -107,11 +103,6 @@ func TestWhichDecisionsAreRefused(t *testing.T) {
 		{"points above the maximum as a bonus", requestForAda{points: points(10500), bonus: true}, ""},
 		{"points above the maximum with a program", requestForAda{points: points(10500), program: "a.c"}, "add --bonus"},
 		{
-			"a new decision against an override, with an undo",
-			requestForAda{undo: true, deduct: points(5), overridden: true, decided: &decision.Adjustment{}},
-			"change it",
-		},
-		{
 			"keeping a program through an undo, after the submission has left",
 			requestForAda{undo: true, program: "a.c", absent: true, decided: &decision.Adjustment{Program: "a.c"}}, "",
 		},
@@ -121,24 +112,17 @@ func TestWhichDecisionsAreRefused(t *testing.T) {
 			"give --points",
 		},
 		{"nothing to undo", requestForAda{undo: true}, "without an"},
-		{"undoing an override", requestForAda{undo: true, overridden: true}, "remove it"},
-		{
-			"undoing a decision beside an override",
-			requestForAda{undo: true, overridden: true, decided: &decision.Adjustment{}}, "",
-		},
+		{"undoing a decision", requestForAda{undo: true, decided: &decision.Adjustment{}}, ""},
 		{"a note without a decision", requestForAda{note: "late"}, "add --accept,"},
 		{"no note to remove", requestForAda{clearNote: true}, "add --accept,"},
-		{"removing an override's note", requestForAda{clearNote: true, overridden: true}, "remove it"},
 		{
 			"removing a decision's note",
-			requestForAda{clearNote: true, overridden: true, decided: &decision.Adjustment{Note: "late"}}, "",
+			requestForAda{clearNote: true, decided: &decision.Adjustment{Note: "late"}}, "",
 		},
 		{
-			"a new note for a decision", requestForAda{note: "late", overridden: true, decided: &decision.Adjustment{}},
+			"a new note for a decision", requestForAda{note: "late", decided: &decision.Adjustment{}},
 			"",
 		},
-		{"accepting an override", requestForAda{accept: true, clearNote: true, overridden: true}, ""},
-		{"contradicting an override", requestForAda{points: points(85), overridden: true}, "change it"},
 		{"accepting in another shard", requestForAda{accept: true, shard: otherShard}, "decide there,"},
 		{"accepting a student whom no shard has", requestForAda{accept: true, absent: true, shard: otherShard}, ""},
 		{"points in the student's shard", requestForAda{points: points(85), shard: herShard}, ""},

@@ -65,15 +65,12 @@ func (b *Grades) RecheckConfig(recheck func(manifest.ConfigFile) manifest.Config
 	b.Notices.Settings = attention.SettingsToCheck(b.run)
 }
 
-// BatchAdvice says how to make an edit of the configuration file count.
-func (b Grades) BatchAdvice() string { return attention.BatchAdvice(b.run.Config) }
-
 // Decisions returns the students who have a decision, each with a note that describes it.
 func (b Grades) Decisions() []students.Person {
 	var all []students.Person
 	known := b.run.Directory(b.store)
-	for _, id := range decision.IDs(b.store.Combined(b.run.Overrides)) {
-		note := b.store.Describe(id, b.run.Overrides, b.Notices.ConfigFile, b.run.Total)
+	for _, id := range decision.IDs(b.store.State) {
+		note := b.store.Describe(id, b.run.Total)
 		all = append(all, known.Person(id, note))
 	}
 	return all
@@ -87,7 +84,7 @@ func (b Grades) History(name string) (students.Person, []string, error) {
 		return students.Person{}, nil, err
 	}
 	student := found.Person()
-	student.Note = b.store.Describe(student.ID, b.run.Overrides, b.Notices.ConfigFile, b.run.Total)
+	student.Note = b.store.Describe(student.ID, b.run.Total)
 	return student, b.store.DescribeHistory(student.ID, b.run.Total), nil
 }
 
@@ -187,6 +184,3 @@ func (b Grades) InOtherShards() map[string]bool {
 	}
 	return ids
 }
-
-// HasOverride reports whether the settings file changes a student's grade, which "isrgrade decide" then refuses to do.
-func (b Grades) HasOverride(id string) bool { return b.run.Overrides[id].ChangesGrade() }

@@ -32,7 +32,6 @@ func finalScore(decision decision.Adjustment, measured string) result.Points {
 // check compares a finished run with the model.
 func (m *historyModel) check(r *rapid.T, done Report) {
 	list, all := done.Summary.Attention, map[string]visibleFacts{}
-	stored := Recall(m.class.plan.Out).previous.Overrides
 	for _, id := range termStudents {
 		var now visibleFacts
 		if m.files[id] != nil {
@@ -40,17 +39,14 @@ func (m *historyModel) check(r *rapid.T, done Report) {
 		}
 		if m.kept[id] {
 			isReplaced := now.files != "" && now.files != m.last[id].files
-			if isReplaced && !isListed(list, "--only", id) && m.newest(id).order == 0 {
+			if isReplaced && !isListed(list, "--only", id) && m.commands[id].order == 0 {
 				r.Fatalf("%s has files that are not graded, and is not listed: %v", id, list)
 			}
 			now = m.last[id]
 		}
-		if !stored[id].Equal(m.inForce.overrides[id]) {
-			r.Fatalf("%s has the override %+v; want %+v", id, stored[id], m.inForce.overrides[id])
-		}
 		_, hasRow := m.class.results()[id]
 		if m.ungraded[id] = !hasRow && slices.Contains(Recall(m.class.plan.Out).previous.Ungraded, id); m.ungraded[id] {
-			if all[id] = m.last[id]; !isListed(list, "without a current result", id) && m.newest(id).order == 0 {
+			if all[id] = m.last[id]; !isListed(list, "without a current result", id) && m.commands[id].order == 0 {
 				r.Fatalf("%s has no result, and is not listed: %v", id, list)
 			}
 			continue
@@ -62,10 +58,7 @@ func (m *historyModel) check(r *rapid.T, done Report) {
 		m.noteRun(id, now)
 		m.checkStudent(r, list, id, now)
 		// Points that the instructor has set stay the same under any settings, so there is no change to report.
-		moved := finalScore(m.effectOn(id), last.score) != finalScore(m.effectOn(id), now.score)
-		if !changes(m.commands[id].Adjustment) { // an edit of the override may make up for the new settings
-			moved = moved && finalScore(m.lastOverrides[id], last.score) != finalScore(m.effectOn(id), now.score)
-		}
+		moved := finalScore(m.commands[id].Adjustment, last.score) != finalScore(m.commands[id].Adjustment, now.score)
 		hasSameFiles := now.files != "" && last.files == now.files && len(m.files[id]) == 1
 		rescored := m.lastSuite != m.inForce.suite && hasSameFiles && moved
 		remarks := strings.Join(slices.Concat(done.Summary.Remarks, m.remarksOfMerge), "\n")
@@ -81,41 +74,27 @@ func (m *historyModel) check(r *rapid.T, done Report) {
 		r.Fatalf("the hidden cases were dropped: %t, but the list is %v", m.droppedHidden, list)
 	}
 	m.last, m.lastSuite = all, m.inForce.suite
-	m.lastOverrides = stored
-}
-
-// effectOn returns the decision that applies to a student's score.
-func (m *historyModel) effectOn(id string) decision.Adjustment {
-	if command := m.commands[id].Adjustment; changes(command) {
-		return command
-	}
-	return m.overrides[id].Adjustment
 }
 
 // checkStudent checks the score and the entries of a student with the given facts.
 func (m *historyModel) checkStudent(r *rapid.T, list attention.Attention, id string, now visibleFacts) {
-	command, override, newest := m.commands[id], m.overrides[id], m.newest(id)
+	command := m.commands[id]
 	if status, found := m.lastSheet[id]; found { // every list shows what the last sheet said
-		wasSeen := slices.Contains(newest.statuses, status) || newest.statuses == nil && status == now.status
-		now.status, newest.quiet = status, newest.quiet && wasSeen
+		wasSeen := slices.Contains(command.statuses, status) || command.statuses == nil && status == now.status
+		now.status, command.quiet = status, command.quiet && wasSeen
 	}
-	effect := m.effectOn(id)
+	effect := m.commands[id].Adjustment
 	res, hasRow := m.class.results()[id]
 	if want := finalScore(effect, now.score); hasRow != (now.files != "" || effect.Points != nil) || hasRow && res.Score() != want {
 		r.Fatalf("%s has %s points (row: %t); want %s, as in a fresh run", id, res.Score(), hasRow, want)
 	}
-	pending, accepted := now.files != "" && command.Program != m.graded[id], command.order > override.order
-	undecided := !slices.ContainsFunc(newest.seen, func(seen visibleFacts) bool { return seen.files == now.files }) && !pending
-	outdated, failed := newest.order > 0 && !newest.isAbout(now), now.score == string(result.JudgeError) && effect.Points == nil
-	aboveMaximum := res.Score() > res.MaxScore && !accepted && !override.Reviewed && command.Points == nil
+	pending := now.files != "" && command.Program != m.graded[id]
+	undecided := !slices.ContainsFunc(command.seen, func(seen visibleFacts) bool { return seen.files == now.files }) && !pending
+	outdated, failed := command.order > 0 && !command.isAbout(now), now.score == string(result.JudgeError) && effect.Points == nil
 	measured, err := strconv.ParseFloat(now.score, 64)
 	isLow := err == nil && measured < 30
 	for title, rule := range map[string]struct{ must, mustNot bool }{
-		"older than the submission": {outdated && !pending, newest.order == 0 || newest.quiet && !m.renamed[id] && !m.undone[id]},
-		"predate":                   {m.inherited[id] && !accepted, accepted && !m.renamed[id] || override.Reviewed || override.order == 0},
-		"were removed":              {m.removed[id], !m.everOverridden[id]},
-		"name one member":           {override.Key == memberKey && !accepted, override.Key != memberKey},
-		"above the maximum":         {aboveMaximum, res.Score() <= res.MaxScore || override.Reviewed || command.Points != nil},
+		"older than the submission": {outdated && !pending, command.order == 0 || command.quiet && !m.undone[id]},
 		"wait for the next batch":   {pending && command.Program != res.GradedFile, command.Program == m.graded[id]},
 		"the grader failed":         {failed, !failed},
 		"late work":                 {now.status.Late != "" && undecided, now.status.Late == ""},
@@ -124,7 +103,7 @@ func (m *historyModel) checkStudent(r *rapid.T, list attention.Attention, id str
 		"without a submission":      {now.files == "" && undecided, now.files != ""},
 	} {
 		if listed := isListed(list, title, id); listed && rule.mustNot || !listed && rule.must {
-			r.Fatalf("%s under %q: %t, with the facts %+v, the command %+v and the override %+v: %v", id, title, listed, now, command, override, list)
+			r.Fatalf("%s under %q: %t, with the facts %+v and the command %+v: %v", id, title, listed, now, command, list)
 		}
 	}
 }
@@ -133,7 +112,7 @@ func (m *historyModel) checkStudent(r *rapid.T, list attention.Attention, id str
 func (m *historyModel) checkSheet(r *rapid.T, list attention.Attention, statuses map[string]decision.Status) {
 	for id, status := range statuses {
 		var noStatus decision.Status
-		decision := m.newest(id)
+		decision := m.commands[id]
 		wasSeen := slices.Contains(decision.statuses, status) || slices.ContainsFunc(decision.seen, func(seen visibleFacts) bool { return seen.status == status })
 		isNews := decision.order > 0 && !wasSeen || decision.order == 0 && status != noStatus
 		if isNews && m.last[id].files != "" && !isListed(list, "", id) {

@@ -2,18 +2,14 @@ package class
 
 import (
 	"encoding/json"
-	"errors"
 	"fmt"
-	"maps"
 	"path/filepath"
-	"reflect"
 	"slices"
 	"strings"
 	"testing"
 
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/manifest"
-	"isrgrade/grader/result"
 
 	"pgregory.net/rapid"
 
@@ -46,7 +42,6 @@ var (
 type termConfig struct {
 	suite       int
 	namesHidden bool // whether it names the hidden cases, if it has none
-	overrides   decision.Overrides
 }
 
 // visibleFacts are what a person would know of a student after a run.
@@ -55,7 +50,7 @@ type visibleFacts struct {
 	status       decision.Status
 }
 
-// termDecision is a command or an override, with what the manual lets it be about.
+// termDecision is a command, with what the manual lets it be about.
 type termDecision struct {
 	decision.Adjustment
 	seen     []visibleFacts    // the facts that the instructor saw, and those that the instructor asked for
@@ -87,18 +82,16 @@ type historyModel struct {
 	file     termConfig
 	inForce  termConfig // as the last run with --config read it
 
-	droppedHidden                   bool
-	lastSuite                       int
-	lastOverrides                   decision.Overrides
-	last                            map[string]visibleFacts    // what the last finished run reported
-	lastSheet                       map[string]decision.Status // what "grades fill" has reported since
-	overrides, commands             map[string]termDecision
-	decisions                       int               // how many were made
-	ownScore                        map[string]bool   // who has points or a deduction by a command in this folder
-	graded                          map[string]string // the programs that commands had chosen at the last run
-	inherited, removed              map[string]bool   // who has an override from the first run, and who has lost one that changed the score
-	ungraded, choseProgram          map[string]bool   // who has no current result, and whose next result is of another program
-	everOverridden, renamed, undone map[string]bool   // who ever had an override, another key for it, or a command undone
+	droppedHidden          bool
+	lastSuite              int
+	last                   map[string]visibleFacts    // what the last finished run reported
+	lastSheet              map[string]decision.Status // what "grades fill" has reported since
+	commands               map[string]termDecision
+	decisions              int               // how many were made
+	ownScore               map[string]bool   // who has points or a deduction by a command in this folder
+	graded                 map[string]string // the programs that commands had chosen at the last run
+	ungraded, choseProgram map[string]bool   // who has no current result, and whose next result is of another program
+	undone                 map[string]bool   // who ever had a command undone
 
 	kept map[string]bool // who keeps the result of other files, during a run with --only
 }
@@ -106,11 +99,10 @@ type historyModel struct {
 func newHistoryModel(t *testing.T, fresh map[string]string) *historyModel {
 	m := &historyModel{
 		t: t, fresh: fresh, files: map[string][]string{}, statuses: map[string]decision.Status{},
-		file:      termConfig{overrides: decision.Overrides{}},
 		lastSheet: map[string]decision.Status{},
-		overrides: map[string]termDecision{}, commands: map[string]termDecision{},
-		graded: map[string]string{}, inherited: map[string]bool{}, removed: map[string]bool{}, ungraded: map[string]bool{},
-		ownScore: map[string]bool{}, choseProgram: map[string]bool{}, everOverridden: map[string]bool{}, renamed: map[string]bool{}, undone: map[string]bool{},
+		commands:  map[string]termDecision{},
+		graded:    map[string]string{}, ungraded: map[string]bool{},
+		ownScore: map[string]bool{}, choseProgram: map[string]bool{}, undone: map[string]bool{},
 	}
 	m.class = newClassroom(t, map[string]string{"Zoe Zed_9_assignsubmission_file/leader.sh": scriptWith()}) // keeps the class recognizable
 	m.class.plan.Grading.Options.ScoreOnly = true
@@ -148,7 +140,7 @@ func (m *historyModel) statusInRun(id string) decision.Status {
 // freshScore returns the measured score of a student in a class of one.
 func (m *historyModel) freshScore(id string) string {
 	programs := m.files[id]
-	if m.inForce.overrides[id].Program != "" || m.graded[id] != "" {
+	if m.graded[id] != "" {
 		programs = programs[len(programs)-1:]
 	}
 	key := fmt.Sprint(m.inForce.suite, programs)
@@ -164,23 +156,11 @@ func (m *historyModel) freshScore(id string) string {
 	return m.fresh[key]
 }
 
-// useConfig puts grading.yaml in force. "A student can have points, a deduction or a program from only one of the two places."
-func (m *historyModel) useConfig(r *rapid.T) {
-	maps.DeleteFunc(m.file.overrides, func(id string, o decision.Adjustment) bool {
-		return o.Program != "" && len(m.files[id]) < 2
-	})
-	for _, id := range termStudents {
-		if changes(m.file.overrides[id]) && changes(m.commands[id].Adjustment) {
-			if _, err := Run(r.Context(), m.plan(r, m.class.plan.Out, true)); !errors.As(err, new(*ConflictError)) {
-				r.Fatalf("a run with points from both places returns %v", err)
-			}
-			delete(m.file.overrides, id)
-		}
-	}
+// useConfig puts grading.yaml in force.
+func (m *historyModel) useConfig() {
 	hadHidden := m.last != nil && m.inForce.suite == hiddenIndex
 	m.droppedHidden = (m.droppedHidden || hadHidden) && m.file.suite != hiddenIndex && !m.file.namesHidden
 	m.inForce = m.file
-	m.inForce.overrides = maps.Clone(m.file.overrides)
 }
 
 // plan does what the batch command does, with or without --config.
@@ -197,13 +177,7 @@ func (m *historyModel) plan(r *rapid.T, out string, config bool) Plan {
 	plan.Students = m.worksheet(r)
 	plan.SettingsKept = !config
 	plan.Roster = plan.Students.Join(plan.Submissions)
-	if config {
-		var named []NamedOverride
-		for _, id := range decision.IDs(m.file.overrides) {
-			named = append(named, NamedOverride{Adjustment: m.file.overrides[id], Name: m.file.overrides[id].Key})
-		}
-		plan.Overrides, err = memory.ResolveOverrides(named, plan.Submissions, plan.Students, plan.Roster)
-	} else if plan.Overrides, err = memory.KeepOverrides(plan.Submissions); err == nil {
+	if !config {
 		err = json.Unmarshal(memory.Settings(), &suite)
 	}
 	if err != nil {
@@ -225,72 +199,35 @@ func changes(o decision.Adjustment) bool {
 }
 
 // newDecision returns a decision about what "the last batch or grades fill showed".
-func (m *historyModel) newDecision(id string, override decision.Adjustment) termDecision {
+func (m *historyModel) newDecision(id string, set decision.Adjustment) termDecision {
 	m.decisions++
-	decision := termDecision{Adjustment: override, seen: []visibleFacts{m.last[id]}, quiet: true, order: m.decisions}
+	decision := termDecision{Adjustment: set, seen: []visibleFacts{m.last[id]}, quiet: true, order: m.decisions}
 	if status, filled := m.lastSheet[id]; filled {
 		decision.statuses = append(decision.statuses, status)
 	}
 	return decision
 }
 
-// newest returns the later of a student's command and override.
-func (m *historyModel) newest(id string) termDecision {
-	if m.commands[id].order > m.overrides[id].order {
-		return m.commands[id]
-	}
-	return m.overrides[id]
-}
-
 // noteRun records what a run that finds the given facts means for a student's decisions.
 func (m *historyModel) noteRun(id string, now visibleFacts) {
-	override, old, last := m.inForce.overrides[id], m.overrides[id], m.last[id]
-	if !reflect.DeepEqual(override, old.Adjustment) {
-		m.noteEdit(id, override, now)
-	}
-	for _, all := range []map[string]termDecision{m.overrides, m.commands} {
-		if decision, found := all[id]; found {
-			decision.quiet = decision.quiet && now == last
-			if at := slices.IndexFunc(decision.seen, func(seen visibleFacts) bool { return seen.files == now.files }); at >= 0 && m.choseProgram[id] {
-				decision.seen = append(decision.seen, visibleFacts{now.files, now.score, decision.seen[at].status})
-			}
-			// "A deduction or an acceptance of late work carries over" to the score that new settings give.
-			isOwnChange := m.lastSuite != m.inForce.suite && !m.droppedHidden && last.files == now.files
-			isLateInSheet := slices.ContainsFunc(decision.statuses, isLate)
-			for _, seen := range decision.seen {
-				carries := (seen.status.Late != "" || isLateInSheet) && decision.Points == nil && decision.Program == ""
-				if isOwnChange && carries && seen.files == last.files && seen.score == last.score {
-					decision.seen = append(decision.seen, visibleFacts{now.files, now.score, seen.status})
-				}
-			}
-			all[id] = decision
+	last := m.last[id]
+	if decision, found := m.commands[id]; found {
+		decision.quiet = decision.quiet && now == last
+		if at := slices.IndexFunc(decision.seen, func(seen visibleFacts) bool { return seen.files == now.files }); at >= 0 && m.choseProgram[id] {
+			decision.seen = append(decision.seen, visibleFacts{now.files, now.score, decision.seen[at].status})
 		}
+		// "A deduction or an acceptance of late work carries over" to the score that new settings give.
+		isOwnChange := m.lastSuite != m.inForce.suite && !m.droppedHidden && last.files == now.files
+		isLateInSheet := slices.ContainsFunc(decision.statuses, isLate)
+		for _, seen := range decision.seen {
+			carries := (seen.status.Late != "" || isLateInSheet) && decision.Points == nil && decision.Program == ""
+			if isOwnChange && carries && seen.files == last.files && seen.score == last.score {
+				decision.seen = append(decision.seen, visibleFacts{now.files, now.score, seen.status})
+			}
+		}
+		m.commands[id] = decision
 	}
 	delete(m.choseProgram, id)
-}
-
-// noteEdit follows the section "Overrides" of grading.md.
-func (m *historyModel) noteEdit(id string, override decision.Adjustment, now visibleFacts) {
-	old := m.overrides[id]
-	if old.Adjustment.Equal(override) { // only the key differs
-		old.Adjustment = override
-		m.overrides[id], m.renamed[id] = old, true
-		return
-	}
-	measured := m.last[id].score
-	changedScore := measured != "" && measured != string(result.JudgeError) &&
-		finalScore(old.Adjustment, measured).String() != measured
-	m.removed[id] = changedScore && !changes(override)
-	m.inherited[id] = m.last == nil && override != decision.Adjustment{} && !override.Reviewed
-	m.choseProgram[id] = m.choseProgram[id] || override.Program != old.Program
-	if delete(m.overrides, id); override == (decision.Adjustment{}) {
-		return
-	}
-	decision := m.newDecision(id, override)
-	if m.last == nil || override.Deduct != nil { // "a deduction about the work that the next one grades"
-		decision.seen = append(decision.seen, now)
-	}
-	m.overrides[id], m.everOverridden[id] = decision, true
 }
 
 func isLate(status decision.Status) bool { return status.Late != "" }

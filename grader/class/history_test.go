@@ -50,7 +50,7 @@ func checkSeeded(t *testing.T, checks int, property func(*rapid.T)) {
 func (m *historyModel) run(r *rapid.T) {
 	config := m.last == nil || rapid.IntRange(0, 3).Draw(r, "--config") > 0
 	if config {
-		m.useConfig(r)
+		m.useConfig()
 	}
 	plan := m.plan(r, m.class.plan.Out, config)
 	plan.Regrade = rapid.IntRange(0, 7).Draw(r, "--regrade") == 7
@@ -93,7 +93,7 @@ func (m *historyModel) checkBatch(r *rapid.T, done Report) {
 }
 
 func (m *historyModel) runWithConfig(r *rapid.T) attention.Attention {
-	m.useConfig(r)
+	m.useConfig()
 	return m.finishRun(r, m.plan(r, m.class.plan.Out, true))
 }
 
@@ -120,11 +120,7 @@ func (m *historyModel) only(r *rapid.T) {
 func (m *historyModel) shardAndMerge(r *rapid.T) {
 	m.runWithConfig(r) // so that the merged folder and the shards agree on the chosen programs
 	m.change(r)
-	overrides := len(m.file.overrides)
-	m.useConfig(r)
-	if len(m.file.overrides) < overrides { // the change has removed a chosen program, so they no longer agree
-		m.runWithConfig(r)
-	}
+	m.useConfig()
 	parent := filepath.Dir(m.class.plan.Out)
 	areNew := rapid.Bool().Draw(r, "new shard folders")
 	if areNew {
@@ -141,7 +137,7 @@ func (m *historyModel) shardAndMerge(r *rapid.T) {
 	}
 	id := rapid.SampledFrom(termStudents).Draw(r, "decided in a shard")
 	isOverruled := false
-	if areNew && m.files[id] != nil && !changes(m.file.overrides[id]) {
+	if areNew && m.files[id] != nil {
 		isOverruled = m.decideInShard(r, id, folders)
 	}
 	done, err := Merge(folders, m.class.plan.Out, "", findTrack)
@@ -164,8 +160,7 @@ func (m *historyModel) shardAndMerge(r *rapid.T) {
 // decideInShard sets a student's points in a shard, if the merged folder has set a score or has no decision. It reports
 // whether that of the merged folder must win.
 func (m *historyModel) decideInShard(r *rapid.T, id string, folders []string) bool {
-	if !m.ownScore[id] &&
-		(m.commands[id].order > 0 || m.everOverridden[id] || m.file.overrides[id] != decision.Adjustment{}) {
+	if !m.ownScore[id] && m.commands[id].order > 0 {
 		return false
 	}
 	shard, request := folders[1], setPoints(id, 7700)
@@ -257,7 +252,7 @@ func (m *historyModel) decide(r *rapid.T, id string, request Request) {
 	replaces := wanted.Deduct != nil && !request.Undo &&
 		(old.Points != nil ||
 			old.Deduct != nil && min(*old.Deduct, *wanted.Deduct) > 0 && *old.Deduct != *wanted.Deduct)
-	mustRefuse := replaces || request.Undo && old.order == 0 || changes(wanted) && changes(m.inForce.overrides[id]) ||
+	mustRefuse := replaces || request.Undo && old.order == 0 ||
 		wanted.Points != nil && *wanted.Points > 10000 && !request.Bonus ||
 		wanted.Deduct != nil && !m.ungraded[id] && (m.last[id].score == "" || m.last[id].score == string(result.JudgeError))
 	mayRefuse := changes(wanted) && m.ungraded[id] || wanted.Program != "" && (len(m.files[id]) < 2 || m.last[id].files == "")
@@ -284,7 +279,6 @@ func (m *historyModel) decide(r *rapid.T, id string, request Request) {
 		next.quiet = old.quiet || wanted.Deduct == nil || wanted.Program != "" || parts.Program == ""
 		m.commands[id] = next
 	}
-	m.removed[id] = m.removed[id] && wanted == decision.Adjustment{}
 	book, err := ReadGrades(out)
 	if err != nil {
 		r.Fatal(err)
@@ -311,18 +305,6 @@ func (m *historyModel) withdraw(id string) {
 	_ = os.RemoveAll(filepath.Join(m.class.dir, termFolders[id]))
 }
 
-func (m *historyModel) writeOverride(r *rapid.T, id string) {
-	value := new(result.Points(rapid.SampledFrom([]int64{0, 1000, 4025, 10000, 99999999}).Draw(r, "points")))
-	override := rapid.SampledFrom([]decision.Adjustment{
-		{Deduct: value}, {Reviewed: true}, {Points: value}, {Points: value, Reviewed: true}, {Note: "seen"}, {Program: termFiles[1]},
-	}).Draw(r, "override")
-	override.Key = id
-	if rapid.Bool().Draw(r, "by address") {
-		override.Key = termAddresses[id]
-	}
-	m.file.overrides[id] = override
-}
-
 // change changes one fact of a student, or a setting.
 func (m *historyModel) change(r *rapid.T) {
 	id := rapid.SampledFrom(termStudents).Draw(r, "student")
@@ -334,22 +316,17 @@ func (m *historyModel) change(r *rapid.T) {
 	case "settings":
 		m.file.suite, m.file.namesHidden = rapid.IntRange(0, len(termSuites)-1).Draw(r, "suite"), rapid.IntRange(0, 3).Draw(r, "names hidden") == 3
 	case "withdraw":
-		if id != groupID { // without a submission there is no group for an override to name
+		if id != groupID { // without a submission there is no group for a decision to name
 			m.withdraw(id)
 		}
 	}
 }
 
-// week is one step of a term: the instructor decides and edits overrides, facts change, and the class is graded.
+// week is one step of a term: the instructor decides, facts change, and the class is graded.
 func (m *historyModel) week(r *rapid.T) {
 	for _, id := range termStudents {
-		switch rapid.IntRange(0, 7).Draw(r, "edit") {
-		case 2, 3, 4:
+		if rapid.Bool().Draw(r, "decide") {
 			m.decide(r, id, m.drawRequest(r, id))
-		case 5, 6:
-			m.writeOverride(r, id)
-		case 7:
-			delete(m.file.overrides, id)
 		}
 	}
 	for range rapid.IntRange(1, 2).Draw(r, "changes") {
@@ -373,7 +350,6 @@ func checkHistory(t *testing.T, terms int) {
 			m.submit(r, id)
 			m.statuses[id] = rapid.SampledFrom(termStatuses).Draw(r, "status")
 		}
-		m.writeOverride(r, rapid.SampledFrom(termStudents).Draw(r, "student"))
 		m.run(r)
 		for range weeks {
 			m.week(r)

@@ -16,8 +16,8 @@ import (
 // Without a platform, an id is a name less its extension, or less the prefix that all clones share. A further name can
 // change those ids, but decisions and uploaded grades refer to them. So the output folder's ids are permanent.
 
-// AssignIDs gives each submission its permanent id, and sorts them by it. Call it once, before the roster and the
-// overrides are matched with the submissions.
+// AssignIDs gives each submission its permanent id, and sorts them by it. Call it once, before the roster is
+// matched with the submissions.
 func (m *Memory) AssignIDs(submissions []Submission) {
 	changed := m.changedIDs(submissions)
 	if len(changed) == 0 {

@@ -102,7 +102,7 @@ func TestAMergeRefusesAnIDThatStandsForAnotherSubmission(t *testing.T) {
 	}
 }
 
-// The roster and the overrides are matched with the ids that were assigned before the run.
+// The roster is matched with the ids that were assigned before the run.
 func TestOfTwoNewClonesTheFirstKeepsTheShortID(t *testing.T) {
 	class := newClassroom(t, nil)
 	class.plan.Grading.Options.ScoreOnly = true

@@ -19,10 +19,9 @@ import (
 )
 
 // Memory holds the settings that an output folder stores from its last run, so that the user need not
-// give them again: how to grade, the title, the roster and the instructor's overrides (manual
-// corrections of grades).
+// give them again: how to grade, the title and the roster.
 type Memory struct {
-	Notes []string // messages for the user about reused settings and changed overrides
+	Notes []string // messages for the user about reused settings
 
 	out       string            // the output folder
 	previous  manifest.Manifest // describes the last run

@@ -90,8 +90,9 @@ func (s *session) afterMerge(merged *merge.Merger) *session {
 	plan.Students, plan.SettingsKept = Recall(merged.Settings.Path).storedRoster(), merged.Settings.Path == plan.Out
 	plan.Feedback = cmp.Or(pages.Platform(m.Feedback), pages.RememberedFeedback(plan.Out, s.previous))
 	next := newSession(plan, s.journal, s.previous, merged.Store)
-	next.writer, next.stamp, next.inShards, next.arrived = s.writer, s.stamp, merged.InShards, merged.Arrived
+	next.writer, next.stamp, next.arrived = s.writer, s.stamp, merged.Arrived
 	next.key = m.Key
+	next.isMerge = true
 	return next
 }
 
@@ -152,10 +153,9 @@ func (u *update) takeResult(submission Submission, from *merge.Source) error {
 	if !found || slices.Contains(from.Run.Ungraded, submission.ID) {
 		return nil
 	}
-	// A result is not current if it was graded with other settings than the merged ones, or if the merged override chooses
-	// another program. It is still copied, but the submission counts as ungraded until a batch grades it again.
-	sameProgram := s.plan.Overrides[submission.ID].Program == from.Run.Overrides[submission.ID].Program
-	if at.Key.CountsIn(s.key) && (submission.isAbsent() || sameProgram) {
+	// A result is not current if it was graded with other settings than the merged ones. It is still copied, but the
+	// submission counts as ungraded until a batch grades it again.
+	if at.Key.CountsIn(s.key) {
 		s.keys[submission.ID] = at.Key
 	}
 	// The reports warn when a score has changed with the settings, and need the earlier score for that. Either folder may be

@@ -15,13 +15,12 @@ import (
 	"isrgrade/internal/suggest"
 )
 
-// ofRun returns the plan with the students and the overrides of a stored run.
+// ofRun returns the plan with the students of a stored run.
 func (p Plan) ofRun(m manifest.Manifest) Plan {
 	p.Submissions = fromStored(m.Submissions)
 	p.Roster = m.Roster
 	p.Shard = m.Shard
 	p.Total = m.Total
-	p.Overrides = m.Overrides
 	return p
 }
 

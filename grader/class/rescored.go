@@ -95,7 +95,7 @@ func (u *update) acceptOwnChanges(m manifest.Manifest) {
 		return
 	}
 	// An interrupted run may have had further changes, and a merge may bring the weights of an outdated copy.
-	isEdit := m.EditsWeights(s.previous) && !u.lastRunInterrupted && s.inShards == nil
+	isEdit := m.EditsWeights(s.previous) && !u.lastRunInterrupted && !s.isMerge
 	needsRuns := func(name string) bool {
 		return name != result.OutputPenaltyKey && name != journal.PartNames([]journal.Part{journal.Weights})[0]
 	}
@@ -133,7 +133,7 @@ func (u *update) rescoredStudents() ([]students.Person, error) {
 // finalScores applies the student's decision to a result of the last run, and to one of this run.
 func (u *update) finalScores(submission Submission, old, next result.Result) (before, after result.Points) {
 	s := u.session
-	last := s.store.Commands[submission.ID].CombinedWith(s.previous.Overrides[submission.ID])
+	last := s.store.Commands[submission.ID].Adjustment
 	before = last.Apply(submission.assess(old), s.plan.Total).Score()
 	return before, s.adjustmentOf(submission).Apply(submission.assess(next), s.plan.Total).Score()
 }

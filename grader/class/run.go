@@ -6,7 +6,6 @@ import (
 	"fmt"
 
 	"isrgrade/grader/class/assessment"
-	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/folder"
 	"isrgrade/grader/class/journal"
 	"isrgrade/grader/class/manifest"
@@ -45,8 +44,6 @@ type Plan struct {
 	Jobs    int            // the number of submissions to grade concurrently
 	// Students is the roster, which is stored in the output folder; nil for none.
 	Students *Roster
-	// Overrides are the instructor's manual corrections of grades; see [Memory.ResolveOverrides].
-	Overrides decision.Overrides
 	// Settings holds the options of Plan.Grading in an encoding that the caller chooses. It is stored in the output folder,
 	// and [Memory.Settings] returns it to a later run. SettingsKept is set if this run reuses the stored settings, because
 	// the user gave none.
@@ -157,15 +154,13 @@ func (e *InterruptedError) Unwrap() error { return e.Err }
 
 // Run grades the submissions that have no current result, and writes the reports. Errors are
 // *InterruptedError, *refusal.Error, *BusyError, *OutputError, *UnknownIDError, *OtherTrackError,
-// *OtherExerciseError, *ConflictError, *NewerError, *ReportsError, or internal.
+// *OtherExerciseError, *NewerError, *ReportsError, or internal.
 // An error that affects only one submission is in its result.
 func Run(ctx context.Context, plan Plan) (done Report, err error) {
 	if err := pages.CheckFeedback(plan.Feedback, toStored(plan.Submissions), plan.Folder); err != nil {
 		return Report{}, err
 	}
 	plan.Roster = students.WithDistinctIDs(plan.Roster, toStored(plan.Submissions))
-	// Add the students who have points from an override, but no files.
-	plan.Submissions = plan.withAbsent(plan.Submissions, nil)
 	if plan.Only, err = plan.selectedIDs(); err != nil {
 		return Report{}, err
 	}

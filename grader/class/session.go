@@ -35,10 +35,8 @@ type session struct {
 	submissions []Submission           // the submissions of the plan's shard
 	key         journal.Key            // identifies this run's settings; Content, the digest of a submission, is empty
 	keys        map[string]journal.Key // the key that each submission's result must have to be current, by id
-	// inShards holds, by student id, the overrides in the folders that are being merged into this one. It is nil unless this
-	// is a merge.
-	inShards map[string]decision.Record
-	arrived  decision.Arrivals // when each student's files were downloaded, where that is known
+	isMerge     bool
+	arrived     decision.Arrivals // when each student's files were downloaded, where that is known
 
 	rescored map[string]string // see [decision.Snapshot.Rescored]
 }
@@ -84,15 +82,14 @@ func (s *session) measuredResult(submission Submission) (assessment.Assessment, 
 	return a, err
 }
 
-// adjustmentOf returns the combined effect of the instructor's two kinds of decision about a submission: the
-// "isrgrade decide" command and the override in the configuration file. If they choose a program that was not the one
-// graded, the returned Program is "".
+// adjustmentOf returns what the instructor has decided about a submission. If that chooses a program that was not the
+// one graded, the returned Program is "".
 func (s *session) adjustmentOf(submission Submission) decision.Adjustment {
-	override := s.store.Commands[submission.ID].CombinedWith(s.plan.Overrides[submission.ID])
-	if submission.Choice != override.Program && !submission.isAbsent() {
-		override.Program = ""
+	set := s.store.Commands[submission.ID].Adjustment
+	if submission.Choice != set.Program && !submission.isAbsent() {
+		set.Program = ""
 	}
-	return override
+	return set
 }
 
 // idsOnOtherCases detects reports that mix results on this run's cases with results that were kept from other

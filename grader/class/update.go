@@ -2,13 +2,10 @@ package class
 
 import (
 	"bytes"
-	"cmp"
 	"errors"
-	"fmt"
 	"reflect"
 	"slices"
 
-	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/gradebook"
 	"isrgrade/grader/class/gradeplan"
@@ -18,7 +15,6 @@ import (
 	"isrgrade/grader/internal/intake/downloadname"
 	"isrgrade/grader/result"
 	"isrgrade/internal/inputfile"
-	"isrgrade/internal/textfmt"
 )
 
 // An update adds results to a session's journal, during [Run] or [Merge]. It keeps track of how they differ from the results
@@ -32,31 +28,11 @@ type update struct {
 	changes            []Change                         // submissions that were graded again
 }
 
-// ConflictError reports that an override in the configuration file would change a grade that the instructor has already
-// changed with "isrgrade decide".
-type ConflictError struct {
-	Out, ID  string
-	Key      string // the name under which the override was written
-	Decision string // what the "isrgrade decide" command does, in words
-}
-
-func (e *ConflictError) Error() string {
-	return fmt.Sprintf("the override of %q conflicts with an earlier decision (%s); remove the override, or run: %s",
-		e.Key, textfmt.Visible(e.Decision), attention.DecideCommand(e.Out, "--undo", e.ID))
-}
-
 // observe moves the stored "isrgrade decide" commands and grade sheet rows to the ids that their students have in this
-// run. An id changes when, for example, a student from the roster first hands something in. It then reads the roster. It returns a
-// *ConflictError if a command and an override both change one student's grade.
+// run. An id changes when, for example, a student from the roster first hands something in. It then reads the roster.
 func (u *update) observe() error {
 	s := u.session
 	s.store.Follow(s.previous.Submissions, s.plan.currentStudents(), s.stamp)
-	for _, id := range decision.IDs(s.plan.Overrides) {
-		override, c := s.plan.Overrides[id], s.store.Commands[id]
-		if override.ChangesGrade() && c.Adjustment.ChangesGrade() {
-			return &ConflictError{s.plan.Out, id, cmp.Or(override.Key, id), c.In(s.plan.Total).Describe()}
-		}
-	}
 	s.forgetWorksheets()
 	return u.observeRoster()
 }
@@ -156,13 +132,9 @@ func (u *update) hasOtherChoice(submission Submission) bool {
 // last run, when it had the given digest.
 func (u *update) differsOnlyInChoice(submission Submission, digest string) bool {
 	s := u.session
-	if !u.hasOtherChoice(submission) {
+	// A merge cannot read the submitted files.
+	if s.isMerge || !u.hasOtherChoice(submission) {
 		return false
-	}
-	// A merge cannot read the submitted files. The run that graded the other folder has compared them, and if they were
-	// unchanged, it stored their new digest with the student's override.
-	if s.inShards != nil {
-		return s.inShards[submission.ID].Facts.Files == s.keys[submission.ID].Content
 	}
 	submission.Choice = s.previous.Submissions[students.Index(s.previous.Submissions, submission.ID)].Choice
 	before, err := submission.digest()

@@ -9,6 +9,7 @@ import (
 	"isrgrade/grader/class/folder"
 	"isrgrade/grader/class/journal"
 	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/internal/intake/archive"
 )
@@ -34,6 +35,13 @@ func readState(out string) (folder.State, error) {
 	return folder.Folder(out).Load(nil, Plan{}.upgrader())
 }
 
+// ReadDecisions returns the decisions that an output folder has stored, and the students whom it knows.
+func ReadDecisions(out string) (decision.Store, students.Directory, error) {
+	state, err := readState(out)
+	missing := Recall(out).storedRoster().missingSubmissions(state.Run.Roster)
+	return state.Store, students.NewDirectory(state.Run.Known(state.Store, toStored(missing))), err
+}
+
 func unreportedIDs(out folder.Folder, run manifest.Manifest) (ids []string) {
 	// Without the file, nobody is known to be missing.
 	book, _ := readReports(filepath.Join(string(out), folder.JSONFile), run)
@@ -46,7 +54,7 @@ func unreportedIDs(out folder.Folder, run manifest.Manifest) (ids []string) {
 }
 
 func reportedFacts(out folder.Folder, state folder.State) (decision.Store, error) {
-	last := storedSession(Plan{Out: string(out)}, state.Run, state.Journal, decision.Store{}.Clone())
+	last := storedSession(Plan{Out: string(out)}, state.Run, state.Journal, state.Store)
 	return last.factsAfter(state.Run, last.submissions)
 }
 

@@ -30,9 +30,9 @@ import (
 
 // These texts appear only in what students must not get.
 const (
-	secretSeed    = "7315529046118237"
-	secretCase    = "confidential"
-	secretStudent = "lovelace"
+	secretSeed  = "7315529046118237"
+	secretCase  = "confidential"
+	secretTitle = "lovelace"
 )
 
 // A randomAssignment is an instructor's folder with a grading.yaml, and one student's program.
@@ -66,8 +66,8 @@ func randomProgram(t *testing.T, track string, random *rand.Rand) string {
 func newRandomAssignment(t *testing.T, track cases.Track, random *rand.Rand) randomAssignment {
 	a := randomAssignment{T: t, dir: t.TempDir(), program: "leader.py", weights: map[string]int64{}}
 	a.source = randomProgram(t, track.ID, random)
-	settings := fmt.Sprintf("track: %s\nstrict: %t\nlimits: {cpu: %ds}\noverrides:\n  %s: {reviewed: true}\nweights:\n",
-		track.ID, random.IntN(2) == 0, 5+random.IntN(5), secretStudent)
+	settings := fmt.Sprintf("track: %s\nstrict: %t\nlimits: {cpu: %ds}\ntitle: %s\nweights:\n",
+		track.ID, random.IntN(2) == 0, 5+random.IntN(5), secretTitle)
 	for _, id := range append(cmdflag.StageIDs(&track), cases.OwnStage, config.RandomPart, config.HiddenPart) {
 		a.weights[id] = 1 + random.Int64N(60)
 		settings += fmt.Sprintf("  %s: %d\n", id, a.weights[id])
@@ -163,7 +163,7 @@ func (a randomAssignment) checkPoints(route string, r result.Result) (passed []s
 
 // checkNoSecret checks the names and the text of all files in a folder or a zip.
 func (a randomAssignment) checkNoSecret(files fs.FS) {
-	secret := regexp.MustCompile(secretSeed + "|" + secretCase + "|" + secretStudent)
+	secret := regexp.MustCompile(secretSeed + "|" + secretCase + "|" + secretTitle)
 	err := fs.WalkDir(files, ".", func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() || entry.Name() == "isrgrade" {
 			return err
@@ -230,7 +230,6 @@ func workflowCommands(t testing.TB, text []byte) (commands []string) {
 
 // gradingRoutes grades the student's folder wherever the hidden cases count, and returns the results by route.
 func (a randomAssignment) gradingRoutes() map[string]result.Result {
-	a.write("class/"+secretStudent+".c", "") // the student of the override
 	a.shell(".", "isrgrade batch --config grading.yaml class -o graded")
 	a.shell(".", "for i in 1 2; do isrgrade batch --config grading.yaml --shard $i/2 class -o shard$i; done; isrgrade merge shard1 shard2 -o merged")
 	results := map[string]result.Result{"check --config": decoded[result.Result](a, a.shell(".", "isrgrade check --json --config grading.yaml class/ada"))}

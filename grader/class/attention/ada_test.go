@@ -24,12 +24,12 @@ type adasRecord struct {
 	grade                                           *uploaded.Grade
 
 	// These fields describe the decision. There is none if seen is nil.
-	seen, now                 *decision.Facts
-	choosesProgram, inherited bool
+	seen, now      *decision.Facts
+	choosesProgram bool
 
 	late                              bool
 	entries                           []decision.Entry
-	missing, ungraded, unusedOverride *students.Person
+	missing, ungraded, unusedDecision *students.Person
 }
 
 func (a adasRecord) build() StudentRecord {
@@ -43,14 +43,14 @@ func (a adasRecord) build() StudentRecord {
 	}
 	r := StudentRecord{
 		ID: "ada", Result: a.summary(), Rows: uploaded.Rows{row}, Entries: a.entries,
-		Missing: a.missing, Ungraded: a.ungraded, UnusedOverride: a.unusedOverride,
+		Missing: a.missing, Ungraded: a.ungraded, UnusedDecision: a.unusedDecision,
 	}
 	if a.late {
 		r.Status.Late = "late"
 	}
 	if a.seen != nil {
 		r.Decision = &decision.Decision{
-			Seen: *a.seen, Now: *a.now, CanUndo: true, ChoosesProgram: a.choosesProgram, FromFirstRun: a.inherited,
+			Seen: *a.seen, Now: *a.now, CanUndo: true, ChoosesProgram: a.choosesProgram,
 		}
 	}
 	return r

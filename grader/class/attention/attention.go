@@ -35,8 +35,6 @@ type AttentionEntry struct {
 	CanUndo bool // whether the entry warns about a decision that "decide --undo" can remove
 	// HidesWork is set if points for a student without a submission count in place of work that has arrived since.
 	HidesWork bool
-	// IsOverridden is set if an override in the settings file changes the grade, which "decide" then refuses to do.
-	IsOverridden bool
 	// WithoutHidden is the id of the exercise, if the program may have memorized the answers and no hidden case counts.
 	WithoutHidden string
 	ConfigFile    string // see [Notices]

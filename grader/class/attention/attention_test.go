@@ -97,7 +97,7 @@ func scores(points result.Points) change {
 	return func(_ *Index, ada *Summary) { ada.Score, ada.FirstFinding = points*point, "it is slow" }
 }
 
-// pointsSet gives Ada the result that an override with points produces.
+// pointsSet gives Ada the result that a decision with points produces.
 func pointsSet(points result.Points) change {
 	return func(_ *Index, ada *Summary) {
 		ada.GradedScore, ada.Score, ada.PointsSet = new(ada.Score), points*point, true

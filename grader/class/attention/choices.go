@@ -70,9 +70,6 @@ func (c Concern) Choices(out string) (all []Choice) {
 	if !offersPointsFirst {
 		all = append(all, c.pointsChoice(out, "or, to")...)
 	}
-	if ids := c.idsWhere(func(e AttentionEntry) bool { return e.Offer.Note != "" && e.IsOverridden }); ids != nil {
-		all = append(all, Choice{Text: "or, to give other points, change " + c.overridesOf(ids)})
-	}
 	// A deduction and points replace each other, so no student is offered both.
 	if late := c.idsWhere(func(e AttentionEntry) bool { return e.CanDeduct && e.Offer.Note == "" }); late != nil {
 		flags := suggest.ShellWords([]string{"--deduct", examplePenalty, "--note", "Handed in late"})
@@ -135,16 +132,7 @@ func (c Concern) arrivedWorkChoices(out string) (all []Choice) {
 	if ids := c.idsWhere(func(e AttentionEntry) bool { return e.HidesWork && e.CanUndo }); ids != nil {
 		all = append(all, Choice{Text: purpose + ":"}, Choice{Command: DecideCommand(out, "--undo", ids...)})
 	}
-	if ids := c.idsWhere(func(e AttentionEntry) bool { return e.HidesWork && e.IsOverridden }); ids != nil {
-		all = append(all, Choice{Text: purpose + " in " + c.overridesOf(ids)})
-	}
 	return all
-}
-
-// overridesOf says where to change the overrides of some students, and what follows.
-func (c Concern) overridesOf(ids []string) string {
-	file := cmp.Or(c.Entries[0].ConfigFile, "your configuration file")
-	return fmt.Sprintf("the override of %s in %s, and run batch", strings.Join(ids, ", "), file)
 }
 
 // maxScoresInChoice is the number of students up to which a choice repeats their scores.
@@ -191,10 +179,7 @@ func (c Concern) effectOfNoGrade() string {
 
 // pointsChoice returns the choice to set points, if an entry offers it. Its text begins with lead.
 func (c Concern) pointsChoice(out, lead string) []Choice {
-	// "decide" refuses points for a student whose override changes the grade.
-	c.Entries = slices.DeleteFunc(slices.Clone(c.Entries), func(e AttentionEntry) bool {
-		return e.Offer.Note == "" || e.IsOverridden
-	})
+	c.Entries = slices.DeleteFunc(slices.Clone(c.Entries), func(e AttentionEntry) bool { return e.Offer.Note == "" })
 	offered := c.Entries
 	if len(offered) == 0 {
 		return nil

@@ -9,20 +9,18 @@ import (
 	"isrgrade/grader/class/students"
 )
 
-func TestTheChoicesSuitWhereTheDecisionAndTheSettingsAre(t *testing.T) {
-	pointsFor := func(files string, isCommand bool) change {
+func TestTheChoicesSuitTheDecisionAndTheSettings(t *testing.T) {
+	pointsFor := func(files string) change {
 		return func(class *Index, ada *Summary) {
 			ada.PointsSet = true
 			class.Notices.Decisions["ada"] = decision.Decision{
-				Points: &ada.Score, CanUndo: isCommand, Seen: *withFiles(files), Now: *withFiles("new"),
+				Points: &ada.Score, CanUndo: true, Seen: *withFiles(files), Now: *withFiles("new"),
 			}
 		}
 	}
-	lowWithDeduction := func(isCommand bool) change {
-		return func(class *Index, ada *Summary) {
-			ada.Score = 5 * point
-			class.Notices.Decisions["ada"] = decision.Decision{Deduct: new(point), CanUndo: isCommand}
-		}
+	lowWithDeduction := func(class *Index, ada *Summary) {
+		ada.Score = 5 * point
+		class.Notices.Decisions["ada"] = decision.Decision{Deduct: new(point), CanUndo: true}
 	}
 	memorized := func(hidden int, configFile string) change {
 		return func(class *Index, ada *Summary) {
@@ -39,11 +37,9 @@ func TestTheChoicesSuitWhereTheDecisionAndTheSettingsAre(t *testing.T) {
 		given                      change
 		beforeAccept, after, never string
 	}{
-		{"work arrives after points", pointsFor("", true), "decide out ada --undo", "", "override"},
-		{"work arrives after an override", pointsFor("", false), "in the override of ada", "", "--undo"},
-		{"a resubmission after points", pointsFor("old", true), "", "decide out ada --undo", "has arrived"},
-		{"a low score with a deduction", lowWithDeduction(true), "", "--points N", "override"},
-		{"a low score with an override", lowWithDeduction(false), "", "change the override of ada", "--points"},
+		{"work arrives after points", pointsFor(""), "decide out ada --undo", "", "whole decision"},
+		{"a resubmission after points", pointsFor("old"), "", "decide out ada --undo", "has arrived"},
+		{"a low score with a deduction", lowWithDeduction, "", "--points N", "--undo"},
 		{"memorized, without settings", memorized(0, ""), "", "isrgrade init --track produce", "SEED"},
 		{"memorized, with settings", memorized(0, "a.yaml"), "", "hidden: {seed: SEED, vary: true}", "init"},
 		{"a low score that may be another's", lowAndUnmatched, "leave it unmatched", "", "--points"},

@@ -58,9 +58,9 @@ type Summary struct {
 	PredatesIfFixed       bool           // see [result.Result.PredatesScoreIfFixed]
 	CostlyFault           wording.CostlyFault
 	Doubts                []result.Doubt // questions for the instructor, such as which file counts
-	GradedScore           *result.Points // the score before the instructor's override; nil without one
-	Override              string         // the instructor's note on the override
-	PointsSet             bool           // whether the override sets the score directly
+	GradedScore           *result.Points // the score before the instructor's decision; nil without one
+	Override              string         // the instructor's note on the decision
+	PointsSet             bool           // whether the decision sets the score directly
 	IsDecided             bool           // whether the instructor has accepted this result, or set points for it
 	Starter               bool           // whether the program prints the same output as the starter code
 }
@@ -99,18 +99,18 @@ type Index struct {
 type Notices struct {
 	Warnings        []string          // problems with the cases
 	Rescored        []students.Person // submissions whose score changed because the settings did
-	UnusedOverrides []students.Person // students with an override and no submission to apply it to
+	UnusedDecisions []students.Person // students with a decision and no submission to apply it to
 	Ungraded        []students.Person // submissions without a current result
 
 	Settings          []string                     // warnings about settings that were dropped by accident or not read
 	ConfigFile        string                       // the name of the configuration file that was last used; "" if unknown
 	InSeveralSections []students.PersonSubmissions // students with different files in several sections of the course
-	Decisions         map[string]decision.Decision // the decisions and overrides, by id
+	Decisions         map[string]decision.Decision // the decisions, by id
 	Sheets            decision.Sheets              // what the grade sheets have shown
 	Members           map[string][]students.Member // the members of each group, by the id of its submission
 	Versions          map[string]students.Version  // by the id of a submission
 	WithoutResult     []string                     // the ids of the submissions in Ungraded, and of those in other shards
-	Entries           []decision.Entry             // entries that no result gives rise to, such as a removed override
+	Entries           []decision.Entry             // entries that no result gives rise to, such as a conflict of a merge
 
 	AcceptedTrack string // the instructor knows that most programs are for this other exercise
 

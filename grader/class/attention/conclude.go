@@ -111,15 +111,9 @@ func (r StudentRecord) outcome() decision.Outcome {
 	return r.Decision.Evaluate()
 }
 
-// isOverridden reports whether the settings file, and not a command, changes the student's grade.
-func (r StudentRecord) isOverridden() bool {
-	d := r.Decision
-	return d != nil && !d.CanUndo && (d.Points != nil || d.Deduct != nil || d.ChoosesProgram)
-}
-
 // withChoices adds to a question what the instructor can do about it.
 func (r StudentRecord) withChoices(q Question) Question {
-	isAboutDecision := q.Kind == outdated || q.Kind == missingProgram || q.Kind == unusedOverride
+	isAboutDecision := q.Kind == outdated || q.Kind == missingProgram || q.Kind == unusedDecision
 	q.ID = r.ID
 	q.Stays = q.key == ""
 	q.Text = q.Line()
@@ -133,7 +127,6 @@ func (r StudentRecord) withChoices(q Question) Question {
 	}
 	q.ConfigFile = r.configFile
 	q.IsFromMoodle = r.isFromMoodle
-	q.IsOverridden = r.isOverridden()
 	q.CanDeduct = q.Kind == lateWork && r.Result.Score > 0 && r.Result.GradedScore == nil
 	q.CanZero = q.CanZero || q.Kind == missing && r.Missing.Note == "" && r.WithoutZero == nil &&
 		r.Result == nil && r.GradeOnPlatform() == nil && !r.isHandedIn()

@@ -60,7 +60,7 @@ func TestWhenAQuestionOffersAZero(t *testing.T) {
 }
 
 func TestADecisionWithoutEffectCanBeUndone(t *testing.T) {
-	ada := adasRecord{seen: withFiles(""), now: withFiles(""), unusedOverride: new(students.Person)}
+	ada := adasRecord{seen: withFiles(""), now: withFiles(""), unusedDecision: new(students.Person)}
 	if !ada.hasQuestion(func(q Question) bool { return q.CanUndo }) {
 		t.Error("no question offers to undo the decision")
 	}

@@ -60,10 +60,6 @@ func TestWhatHoldsAScore(t *testing.T) {
 			"points and new weights",
 			adasRecord{seen: withFiles("1"), now: &decision.Facts{Files: "1", Score: "5"}, pointsSet: true}, "",
 		},
-		{
-			"points from the first run",
-			adasRecord{seen: withFiles("1"), now: withFiles("1"), pointsSet: true, inherited: true}, "",
-		},
 		{"an unused source", adasRecord{doubts: []result.Doubt{unused}}, "doubt"},
 		{"an unused source and set points", adasRecord{doubts: []result.Doubt{unused}, pointsSet: true}, "doubt"},
 	} {

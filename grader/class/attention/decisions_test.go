@@ -27,7 +27,7 @@ func accept(id string) change {
 				facts.SheetEntries = append(facts.SheetEntries, decision.ResubmissionKey(row))
 			}
 		}
-		class.Notices.Decisions[id] = decision.Decision{Seen: facts, Now: facts, Does: "accepted", Reviewed: true}
+		class.Notices.Decisions[id] = decision.Decision{Seen: facts, Now: facts, Does: "accepted"}
 	}
 }
 
@@ -71,15 +71,10 @@ func TestADecisionSettlesOnlyWhatTheInstructorSaw(t *testing.T) {
 }
 
 func TestWhatIsListedAboutADecision(t *testing.T) {
-	oneMember := amend(func(d *decision.Decision) { d.OneMember = "the key names only Grace" })
-	unused := func(class *Index, _ *Summary) { class.Notices.UnusedOverrides = personBen }
+	unused := func(class *Index, _ *Summary) { class.Notices.UnusedDecisions = personBen }
 	check(t, []rule{
-		{"A score at the maximum is not listed.", given(pointsSet(100)), nil},
-		{"A score above the maximum is listed.", given(pointsSet(105)), want("above the maximum | 105 of 100 points")},
-		{"Accepting settles a score above the maximum.", given(pointsSet(105), accept("ada")), nil},
-		{"An override that names one member of a group is listed.", given(oneMember), want("the whole group | the key names only Grace")},
-		{"An override without a submission is listed.", given(unused), want("overrides of students without a submission | Ben")},
-		{"A removed override is listed.", given(notice(decision.KindRemovedOverride)), want("removed | Ada")},
+		{"A bonus is not listed.", given(pointsSet(105)), nil},
+		{"A decision without a submission is listed.", given(unused), want("decisions for students without a submission | Ben")},
 		{"A chosen program that is not graded yet is listed.", given(notice(decision.KindPendingProgram)), want("the next batch | Ada")},
 		{"A chosen program that does not exist is listed.", given(notice(decision.KindMissingProgram)), want("not in the submission | Ada")},
 		{"A disagreement with a shard is listed.", given(notice(decision.KindConflict)), want("a shard | Ada")},
@@ -95,7 +90,7 @@ func TestUndoIsOfferedOnlyForADoubtfulCommand(t *testing.T) {
 	}{
 		{"An outdated command can be undone.", given(accept("ada"), byCommand, newFiles), true},
 		{"The choice of a program that does not exist can be undone.", given(byCommand, notice(decision.KindMissingProgram)), true},
-		{"An override in the configuration file cannot be undone by a command.", given(accept("ada"), newFiles), false},
+		{"Undoing does not help with a decision that changes no grade.", given(accept("ada"), newFiles), false},
 		{"Undoing does not help with an entry about the program.", given(accept("ada"), byCommand, flaky), false},
 	} {
 		list := NeedsAttention(classWith(test.given...))

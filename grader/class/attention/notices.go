@@ -19,18 +19,15 @@ func IndexOf(m manifest.Manifest, store decision.Store, otherCases []string) Ind
 		Entries:           append(entriesWithoutEffect(m, store), rollbackEntries(m)...),
 		Sheets:            store.Sheets,
 		Members:           map[string][]students.Member{},
-		UnusedOverrides:   unusedOverrides(m, store),
+		UnusedDecisions:   unusedDecisions(m, store),
 		InSeveralSections: inThisShard(m, inSeveralSections(m)),
 		Folder:            m.Folder,
 		Refused:           store.Refused,
 		Shown:             store.Shown,
 		Arrived:           store.Arrived,
 	}
-	switch {
-	case m.Config.Path != "":
+	if m.Config.Path != "" {
 		notices.ConfigFile = filepath.Base(m.Config.Path)
-	case len(m.Overrides) > 0: // earlier releases stored the overrides, but not the name of their file
-		notices.ConfigFile = "your configuration file"
 	}
 	notices.IsFromMoodle = m.IsFromMoodle
 	notices.AcceptedTrack = m.AcceptedTrack
@@ -90,8 +87,8 @@ func inThisShard(m manifest.Manifest, all []students.PersonSubmissions) []studen
 }
 
 // entriesWithoutEffect returns the entries of "Needs your attention" for the decisions that currently have no effect:
-// overrides that were removed from the configuration file, decisions that a merge rejected, and commands that choose a
-// program which has not been graded yet or is not in the submission.
+// those that a merge rejected, and those that choose a program which has not been graded yet or is not in the
+// submission.
 func entriesWithoutEffect(m manifest.Manifest, store decision.Store) []decision.Entry {
 	var entries []decision.Entry
 	known := m.Directory(store)
@@ -99,12 +96,8 @@ func entriesWithoutEffect(m manifest.Manifest, store decision.Store) []decision.
 		message := decision.About(known.Person(entry.ID, note), "")
 		entries = append(entries, entry.Saying(message))
 	}
-	for _, id := range decision.IDs(store.Removed) {
-		was := store.Removed[id].In(m.Total).Describe()
-		add(decision.Entry{Kind: decision.KindRemovedOverride, ID: id}, "it was: "+was)
-	}
 	for _, id := range slices.Sorted(maps.Keys(store.Conflicts)) {
-		if conflict := store.DescribeConflicts(id, m.Overrides[id], m.Total); conflict != "" {
+		if conflict := store.DescribeConflicts(id, m.Total); conflict != "" {
 			add(decision.Entry{Kind: decision.KindConflict, ID: id, Detail: conflict}, conflict)
 		}
 	}
@@ -139,14 +132,13 @@ func inSeveralSections(m manifest.Manifest) []students.PersonSubmissions {
 	return all
 }
 
-// unusedOverrides returns the students whose decision changes a grade, but who have no result to apply it to.
-func unusedOverrides(m manifest.Manifest, store decision.Store) []students.Person {
+// unusedDecisions returns the students whose decision changes a grade, but who have no result to apply it to.
+func unusedDecisions(m manifest.Manifest, store decision.Store) []students.Person {
 	var unused []students.Person
-	joint := store.Combined(m.Overrides)
 	submitted, known := students.NewDirectory(m.Submissions), m.Directory(store)
-	for _, id := range decision.IDs(joint) {
-		if joint[id].ChangesGrade() && !submitted.Has(id) {
-			unused = append(unused, known.Person(id, joint[id].In(m.Total).Describe()+", but there is no submission"))
+	for _, id := range decision.IDs(store.State) {
+		if set := store.Commands[id].Adjustment; set.ChangesGrade() && !submitted.Has(id) {
+			unused = append(unused, known.Person(id, set.In(m.Total).Describe()+", but there is no submission"))
 		}
 	}
 	return unused

@@ -30,8 +30,6 @@ func TestWhichChoicesAnEntryHas(t *testing.T) {
 		{"a plain one", AttentionEntry{}, nil},
 		{"late work", AttentionEntry{CanDeduct: true}, []string{"--deduct"}},
 		{"late work with a low score", AttentionEntry{CanDeduct: true, Offer: offer}, []string{"--points"}},
-		{"an override", AttentionEntry{IsOverridden: true}, nil},
-		{"an override of a low score", AttentionEntry{IsOverridden: true, Offer: offer}, []string{"other points"}},
 		{"an outdated decision", AttentionEntry{CanUndo: true}, []string{"whole decision"}},
 		{"points that hide work", AttentionEntry{CanUndo: true, HidesWork: true}, []string{"has arrived"}},
 		{"one of several", AttentionEntry{IsOneOfSeveral: true, Score: "80"}, []string{"count only"}},

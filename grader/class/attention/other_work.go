@@ -89,7 +89,7 @@ func (r *StudentRecord) isSomebodyElses() bool {
 	isUnmatched := func(key string) bool {
 		return key == decision.KeyNotInRoster || decision.KindOf(key) == decision.KindNotInSheet
 	}
-	isLeft := r.decision().Reviewed && slices.ContainsFunc(r.outcome().Answered, isUnmatched)
+	isLeft := slices.ContainsFunc(r.outcome().Answered, isUnmatched)
 	return len(r.Rows) > 0 || isLeft || !unlessDecided(*r)
 }
 

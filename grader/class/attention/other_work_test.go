@@ -30,7 +30,7 @@ func classWithTwoOfAda() Index {
 func acceptsAt(id string, hour int) func(*Index) {
 	return func(class *Index) {
 		seen := decision.Facts{SheetEntries: []string{adasSubmissions(id).Key()}}
-		class.Notices.Decisions[id] = decision.Decision{Reviewed: true, Seen: seen, ChosenAt: atHour(hour)}
+		class.Notices.Decisions[id] = decision.Decision{Seen: seen, ChosenAt: atHour(hour)}
 	}
 }
 
@@ -53,7 +53,7 @@ func TestWhichOfAStudentsSubmissionsCounts(t *testing.T) {
 	isUngraded := func(class *Index) { class.Notices.WithoutResult = []string{"ada"} }
 	acceptedInOldRelease := func(class *Index) {
 		seen := decision.Facts{Entries: []string{"several: ada, ada-2"}}
-		class.Notices.Decisions["ada"] = decision.Decision{Reviewed: true, Seen: seen, ChosenAt: atHour(2)}
+		class.Notices.Decisions["ada"] = decision.Decision{Seen: seen, ChosenAt: atHour(2)}
 	}
 	isRescored := func(class *Index) {
 		decided := class.Notices.Decisions["ada-2"]
@@ -162,7 +162,10 @@ func TestOnlyASubmissionWithAResultInThisFolderDisplacesAnother(t *testing.T) {
 func TestWhenASubmissionThatNamesAStudentIsSomebodyElses(t *testing.T) {
 	decided := func(isAccepted bool, key string) *StudentRecord {
 		seen := decision.Facts{Entries: []string{key}}
-		return &StudentRecord{Decision: &decision.Decision{Reviewed: isAccepted, Seen: seen}}
+		if !isAccepted {
+			seen.Unanswered = seen.Entries
+		}
+		return &StudentRecord{Decision: &decision.Decision{Seen: seen}}
 	}
 	for _, test := range []struct {
 		name   string
@@ -175,7 +178,7 @@ func TestWhenASubmissionThatNamesAStudentIsSomebodyElses(t *testing.T) {
 		{"it is left out of the sheet", decided(true, decision.KeyNotInSheet), true},
 		{"a copy of the results says that it is decided", &StudentRecord{Result: &Summary{IsDecided: true}}, true},
 		{"only its zero is accepted", decided(true, decision.KeyZero), false},
-		{"an override only has a note on it", decided(false, decision.KeyNotInRoster), false},
+		{"it only has a deduction", decided(false, decision.KeyNotInRoster), false},
 	} {
 		if got := test.record.isSomebodyElses(); got != test.want {
 			t.Errorf("%s: got %t", test.name, got)

@@ -2,7 +2,6 @@ package attention
 
 import (
 	"cmp"
-	"fmt"
 	"path"
 	"slices"
 
@@ -149,8 +148,8 @@ func askUnscoredTrace(r StudentRecord) []Question {
 	return all
 }
 
-func askUnusedOverride(r StudentRecord) []Question {
-	return askAbout(r.UnusedOverride, "no effect"+decision.KeyDetail+"no submission")
+func askUnusedDecision(r StudentRecord) []Question {
+	return askAbout(r.UnusedDecision, "no effect"+decision.KeyDetail+"no submission")
 }
 
 func ofKind(kind decision.EntryKind) func(StudentRecord) []Question {
@@ -174,18 +173,12 @@ func askPendingProgram(r StudentRecord) []Question {
 	return ofKind(decision.KindPendingProgram)(r)
 }
 
-func ofDecision(kind decision.EntryKind) func(StudentRecord) []Question {
-	return func(r StudentRecord) []Question {
-		r.Entries = r.outcome().Listed
-		for i, e := range r.Entries {
-			r.Entries[i] = e.Saying(r.message(e.Problem, e.Advice))
-		}
-		return ofKind(kind)(r)
-	}
-}
-
 func askOutdated(r StudentRecord) []Question {
-	all := ofDecision(decision.KindOutdated)(r)
+	r.Entries = r.outcome().Listed
+	for i, e := range r.Entries {
+		r.Entries[i] = e.Saying(r.message(e.Problem, e.Advice))
+	}
+	all := ofKind(decision.KindOutdated)(r)
 	// Points were set for the faults of the old program, so the instructor needs those of the new one.
 	if s := r.program(); len(all) > 0 && s.PointsSet && r.Decision.Seen.Files != r.Decision.Now.Files {
 		all[0].Advice = wording.JoinWith("; ", all[0].Advice, s.newFaults())
@@ -282,7 +275,7 @@ func (r StudentRecord) askForPoints(key, problem string) []Question {
 	return []Question{q}
 }
 
-func isAboutOverride(doubt result.Doubt) bool {
+func isAboutDecision(doubt result.Doubt) bool {
 	return doubt.Kind == assessment.DoubtOverride || doubt.Kind == assessment.DoubtReview
 }
 
@@ -292,21 +285,9 @@ func askDoubts(r StudentRecord) (all []Question) {
 		// Suggest the other program that the doubt names, unless it is an unused one, which would get no points.
 		if doubt.Program != "" && doubt.Kind != result.DoubtUnused {
 			advice = "to grade that one instead, decide with --program " + suggest.ShellWord(textfmt.Visible(doubt.Program))
-			if r.isOverridden() {
-				advice = "to grade that one instead, add to the override: program: " + wording.YAMLString(doubt.Program)
-			}
 		}
 		key := string(decision.KindDoubt) + decision.KeyDetail + cmp.Or(doubt.Key, doubt.Text)
-		all = append(all, r.adviseIf(!isAboutOverride(doubt), key, cmp.Or(doubt.Problem, doubt.Text), advice)...)
+		all = append(all, r.adviseIf(!isAboutDecision(doubt), key, cmp.Or(doubt.Problem, doubt.Text), advice)...)
 	}
 	return all
-}
-
-func askAboveMaximum(r StudentRecord) []Question {
-	s := r.Result
-	if s == nil || s.Score <= s.MaxScore {
-		return nil
-	}
-	problem := fmt.Sprintf("%s of %s points", s.Score, s.MaxScore)
-	return []Question{question(decision.KeyAboveMaximum, r.message(problem, ""))}
 }

@@ -74,14 +74,6 @@ func TestWhenAStudentOfTheRosterIsListedAsMissing(t *testing.T) {
 	}
 }
 
-func TestWhichDecisionIsAnOverrideOfTheGrade(t *testing.T) {
-	for want, d := range map[bool]decision.Decision{true: {ChoosesProgram: true}, false: {Reviewed: true}} {
-		if (StudentRecord{Decision: &d}).isOverridden() != want {
-			t.Errorf("%+v: got %t", d, !want)
-		}
-	}
-}
-
 func TestAnotherProgramIsSuggestedOnlyIfItCanEarnPoints(t *testing.T) {
 	for doubt, want := range map[result.Doubt]bool{
 		{Program: "b.c"}: true, {}: false, {Kind: result.DoubtUnused, Program: "b.c"}: false,
@@ -97,7 +89,7 @@ func TestANewerSubmissionIsAskedAboutUntilItIsAccepted(t *testing.T) {
 	row := uploaded.Row{Submission: uploaded.SubmissionState{IsNewer: true}}
 	r := StudentRecord{Result: &Summary{Program: "a.c"}, Rows: uploaded.Rows{row}}
 	before := askNewer(r)
-	r.Decision = &decision.Decision{Reviewed: true}
+	r.Decision = &decision.Decision{}
 	r.Decision.Seen.SheetEntries = []string{decision.ResubmissionKey(row)}
 	if after := askNewer(r); len(before) != 1 || after != nil {
 		t.Errorf("asks %d questions, and then %d", len(before), len(after))

@@ -27,7 +27,7 @@ type StudentRecord struct {
 	Entries []decision.Entry // what runs, merges and sheets have noticed, such as a return to replaced files
 
 	// Each of these is nil, or names the student as the corresponding list of the roster or the run does.
-	Missing, WithoutZero, NotInRoster, Ungraded, UnusedOverride *students.Person
+	Missing, WithoutZero, NotInRoster, Ungraded, UnusedDecision *students.Person
 
 	IsOnOtherCases     bool
 	SupersededBy       string // see [students.Student]
@@ -122,8 +122,8 @@ func recordsOfRun(class Index) *recordSet {
 	for _, p := range class.Notices.Ungraded {
 		set.of(p.ID, p.Name).Ungraded = &p
 	}
-	for _, p := range class.Notices.UnusedOverrides {
-		set.of(p.ID, p.Name).UnusedOverride = &p
+	for _, p := range class.Notices.UnusedDecisions {
+		set.of(p.ID, p.Name).UnusedDecision = &p
 	}
 	for _, id := range class.OtherCases {
 		set.of(id, "").IsOnOtherCases = true
@@ -200,7 +200,7 @@ func EntryKeys(class Index) map[string][]string {
 
 func (r StudentRecord) entryKeys() (keys []string) {
 	for _, q := range ask(r, runTopics()) {
-		if q.key != "" && q.key != decision.KeyLate && q.key != decision.KeyAboveMaximum {
+		if q.key != "" && q.key != decision.KeyLate {
 			keys = lists.AppendNew(keys, q.key)
 		}
 	}

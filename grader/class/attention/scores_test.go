@@ -48,7 +48,7 @@ func TestPointsMustIncludeADeductionThatIsGivenOrDue(t *testing.T) {
 		{"on time", StudentRecord{}, false},
 		{"late", StudentRecord{Status: decision.Status{Late: "1 day"}}, true},
 		{"a deduction", StudentRecord{Decision: &decision.Decision{Deduct: new(result.Points(500))}}, true},
-		{"another decision", StudentRecord{Decision: &decision.Decision{Reviewed: true}}, false},
+		{"another decision", StudentRecord{Decision: &decision.Decision{}}, false},
 	} {
 		if got := test.record.askForPoints("", "")[0].Offer.ReplacesDeduction; got != test.want {
 			t.Errorf("%s: got %t", test.name, got)
@@ -188,15 +188,18 @@ func TestWhatIsSaidOfAClassAsAWhole(t *testing.T) {
 	}
 }
 
-func TestWhichStudentsOfARunHaveNoResultOrNoUseForTheirOverride(t *testing.T) {
+func TestWhichStudentsOfARunHaveNoResultOrNoUseForTheirDecision(t *testing.T) {
 	five := new(result.Points(500))
 	m := manifest.Manifest{
 		Submissions: []students.Student{{ID: "ada", Program: "a.c"}, {ID: "ben", Program: "b.c"}},
 		Ungraded:    []string{"ada"},
-		Overrides:   decision.Overrides{"ben": {Deduct: five}, "cy": {Deduct: five}, "dan": {Note: "ill"}},
 	}
-	got := IndexOf(m, decision.Store{}.Clone(), nil).Notices
-	if fmt.Sprint(got.WithoutResult) != "[ada]" || len(got.UnusedOverrides) != 1 || got.UnusedOverrides[0].ID != "cy" ||
+	store := decision.Store{}.Clone()
+	for id, set := range map[string]decision.Adjustment{"ben": {Deduct: five}, "cy": {Deduct: five}, "dan": {Note: "ill"}} {
+		store.Add(decision.Record{Kind: decision.Commanded, Student: students.Student{ID: id}, Adjustment: set})
+	}
+	got := IndexOf(m, store, nil).Notices
+	if fmt.Sprint(got.WithoutResult) != "[ada]" || len(got.UnusedDecisions) != 1 || got.UnusedDecisions[0].ID != "cy" ||
 		got.Entries != nil {
 		t.Errorf("got %+v", got)
 	}

@@ -31,7 +31,7 @@ func Summarize(a assessment.Assessment) Summary {
 	if a.FinalScore != nil {
 		summary.GradedScore = new(r.Score)
 	}
-	summary.IsDecided = a.Reviewed || a.PointsSet && !slices.ContainsFunc(a.Doubts, isAboutOverride)
+	summary.IsDecided = a.Reviewed || a.PointsSet && !slices.ContainsFunc(a.Doubts, isAboutDecision)
 	summary.FailedVariations = FailedVariations(r)
 	summary.UnscoredHidden = wording.UnscoredHidden(r)
 	summary.Faults = tagsOf(r, shown)

@@ -17,7 +17,7 @@ const (
 	badCases       Kind = "cases"
 	outdated       Kind = "outdated"
 	missingProgram Kind = "missing-program"
-	unusedOverride Kind = "unused-override"
+	unusedDecision Kind = "unused-decision"
 	missing        Kind = "missing"
 	mayBeStudents  Kind = "may-be-students"
 	notInSheet     Kind = "not-in-sheet"
@@ -55,13 +55,7 @@ func allTopics() []topic {
 		{kind: badCases,
 			title: "problems with the cases"},
 		{kind: outdated, ask: askOutdated, holds: isForOtherFiles,
-			title: "decisions and overrides that are older than the submission, its score or its status; they still apply"},
-		{kind: "inherited", ask: ofDecision(decision.KindFromFirstRun),
-			title: "overrides that predate this output folder, and may be of another assignment; they apply"},
-		{kind: "removed-override", ask: ofKind(decision.KindRemovedOverride),
-			title: "overrides that were removed, and had changed a score"},
-		{kind: "one-member", ask: ofDecision(decision.KindOneMember),
-			title: "overrides that name one member and change the whole group"},
+			title: "decisions that are older than the submission, its score or its status; they still apply"},
 		{kind: "pending-program", ask: askPendingProgram, holds: always, needsBatch: true,
 			title: "choices of a program that wait for the next batch"},
 	}
@@ -158,13 +152,11 @@ func recordTopics() []topic {
 	return []topic{
 		{kind: "conflict", ask: ofKind(decision.KindConflict),
 			title: "decisions that differ between the merged folder and a shard or copy; that of the merged folder applies"},
-		{kind: "above-maximum", ask: askAboveMaximum,
-			title: "overrides above the maximum"},
 		{kind: missingProgram, ask: ofKind(decision.KindMissingProgram), holds: always,
 			lead:  "the chosen program is not in the submission: ",
 			title: "chosen programs that are not in the submission, so that isrgrade chose another"},
-		{kind: unusedOverride, ask: askUnusedOverride,
-			title: "overrides of students without a submission"},
+		{kind: unusedDecision, ask: askUnusedDecision,
+			title: "decisions for students without a submission"},
 		{kind: lateWork, ask: askLate,
 			title: "late work; lateness itself costs no points"},
 		{kind: "may-be-late", ask: askMayBeLate,

@@ -17,7 +17,7 @@ import (
 const maxCause = 300
 
 // causeOfZero returns a one-line reason why a submission scored zero, or "" if it did not. It ignores an
-// override that sets the points. The reason never quotes a hidden case, so it is safe to show under every
+// decision that sets the points. The reason never quotes a hidden case, so it is safe to show under every
 // setting of --show.
 func causeOfZero(a assessment.Assessment, shown []findings.Finding) string {
 	r := a.Result

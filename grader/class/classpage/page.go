@@ -64,7 +64,7 @@ type indexView struct {
 	Attention        []concernView
 	Remarks          []string
 	Missing          []missingView
-	Overrides        []overrideView
+	Overrides        []decisionView
 	HasOutputFaults  bool // whether faults of output cost any submission points
 }
 
@@ -75,8 +75,8 @@ type person struct {
 	ShowID bool
 }
 
-// overrideView is a score that the instructor has changed by hand.
-type overrideView struct {
+// decisionView is a score that the instructor has changed by hand.
+type decisionView struct {
 	person
 	Measured, Final result.Points
 	Note            string
@@ -173,7 +173,7 @@ func newIndexView(frame webpage.Frame, index attention.Index) indexView {
 	view.Missing = missingViews(index)
 	view.Remarks = index.Remarks()
 	list := attention.NeedsAttention(index).ByStudent()
-	view.Attention, view.Overrides = concernViews(list, people), overrideViews(class, people)
+	view.Attention, view.Overrides = concernViews(list, people), decisionViews(class, people)
 	view.Median, view.MaxScore, view.Hidden = totals(class)
 	view.Confinement = strings.Join(confinements(class), ", ")
 	rows := rowViews(class, people, view.Stages)
@@ -185,11 +185,11 @@ func newIndexView(frame webpage.Frame, index attention.Index) indexView {
 	return view
 }
 
-func overrideViews(class []attention.Summary, people []person) []overrideView {
-	var views []overrideView
+func decisionViews(class []attention.Summary, people []person) []decisionView {
+	var views []decisionView
 	for i, submission := range class {
 		if submission.GradedScore != nil {
-			views = append(views, overrideView{people[i], *submission.GradedScore, submission.Score, submission.Override, submission.IsAbsent()})
+			views = append(views, decisionView{people[i], *submission.GradedScore, submission.Score, submission.Override, submission.IsAbsent()})
 		}
 	}
 	return views

@@ -34,12 +34,11 @@ func (f Facts) keys() []string { return slices.Concat([]string{keyFiles}, f.Entr
 // unanswered returns the value of [Facts.Unanswered] for a new decision about the student id, who had the given facts.
 // The argument set is what the decision sets. Earlier answers last while the files and the score are the same.
 func (s State) unanswered(id string, facts Facts, set Adjustment) (keys []string) {
+	earlier := s.Commands[id].Facts
 	for _, key := range facts.keys() {
-		hadAnswered := func(earlier Record) bool {
-			isSame := earlier.Facts.Files == facts.Files && (key == keyFiles || earlier.Facts.Score == facts.Score)
-			return isSame && earlier.Facts.HasAnswer(key)
-		}
-		if !set.answers(key) && !hadAnswered(s.Commands[id]) && !hadAnswered(s.Overrides[id]) {
+		isSame := earlier.Files == facts.Files && (key == keyFiles || earlier.Score == facts.Score)
+		wasAnswered := isSame && earlier.HasAnswer(key)
+		if !set.answers(key) && !wasAnswered {
 			keys = lists.AppendNew(keys, key)
 		}
 	}
@@ -65,15 +64,6 @@ func (f Facts) joinedWith(other Facts) Facts {
 	f.Entries = lists.AppendNew(slices.Clone(f.Entries), other.Entries...)
 	f.SheetEntries = lists.AppendNew(slices.Clone(f.SheetEntries), other.SheetEntries...)
 	return f
-}
-
-// amends reports whether an override differs from its last version only in the note or the deduction.
-func (a Adjustment) amends(last Adjustment) bool {
-	a.Note, a.Deduct = last.Note, last.Deduct
-	if a.Points == nil {
-		a.OutOf = last.OutOf
-	}
-	return a.Equal(last)
 }
 
 // ChosenAt returns when the instructor last accepted a student's submission or set its points, or the zero value.

@@ -3,7 +3,6 @@ package decision
 import (
 	"slices"
 	"testing"
-	"time"
 
 	"isrgrade/grader/class/students"
 )
@@ -66,33 +65,5 @@ func TestAMergedDecisionAnswersWhatEitherFolderDid(t *testing.T) {
 	theirs := Facts{Entries: []string{"a", "b", "c", "d"}, Unanswered: []string{keyFiles, "a", "c", "d"}}
 	if got := answersOf(ours.joinedWith(theirs)); !slices.Equal(got, []string{"b", "c"}) {
 		t.Errorf("it answers %q", got)
-	}
-}
-
-func TestWhichEditOfAnOverrideChoosesAndAnswers(t *testing.T) {
-	for _, test := range []struct {
-		name         string
-		before, edit Adjustment
-		want         bool
-	}{
-		{"a new deduction", Adjustment{}, Adjustment{Deduct: points("5")}, false},
-		{"a new note", Adjustment{}, Adjustment{Note: "seen"}, false},
-		{"a note on points", Adjustment{Points: points("5")}, Adjustment{Points: points("5"), Note: "seen"}, false},
-		{"a deduction on a review", Adjustment{Reviewed: true}, Adjustment{Reviewed: true, Deduct: points("5")}, false},
-		{"a review", Adjustment{Note: "seen"}, Adjustment{Reviewed: true}, true},
-		{"other points", Adjustment{Points: points("5")}, Adjustment{Points: points("6")}, true},
-		{"a revision", Adjustment{Reviewed: true}, Adjustment{Reviewed: true, Revision: 1}, true},
-	} {
-		store, at := Store{}.Clone(), time.Unix(100, 0)
-		store.Add(Record{Kind: Overridden, Student: students.Student{ID: "ada"}, Adjustment: test.before})
-		store.Shown = map[string]Facts{"ada": {Files: "1", Entries: []string{"rollback"}}}
-		store = store.After(Snapshot{
-			Stamp: Stamp{Time: at}, Overrides: Overrides{"ada": test.edit}, Facts: store.Shown,
-			FormerID: func(id string) string { return id },
-		})
-		answers, chooses := store.Overrides["ada"].Facts.HasAnswer("rollback"), store.ChosenAt("ada").Equal(at)
-		if answers != test.want || chooses != test.want {
-			t.Errorf("%s: answers: %t, chooses: %t", test.name, answers, chooses)
-		}
 	}
 }

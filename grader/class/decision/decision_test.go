@@ -106,14 +106,6 @@ func TestADecisionAppliesAndIsListedIfItsFactsChange(t *testing.T) {
 		{"an extension is news", Decision{Now: with(func(f *Facts) { f.Late = "" })}, "80", "flaky", "the work is no longer late"},
 		{"so is an entry that has ended", Decision{Now: with(func(f *Facts) { f.Entries = nil })}, "80", "flaky late", `the entry "flaky" no longer applies`},
 		{"the choice of a program expects a change", Decision{Pending: true, Now: resubmitted}, "100", "flaky late", ""},
-		{
-			"an override of the first run is listed", Decision{FromFirstRun: true, Does: "a note", Now: seen}, "80",
-			"flaky late", "a note",
-		},
-		{
-			"until it is confirmed", Decision{FromFirstRun: true, Reviewed: true, Now: seen}, "80",
-			"flaky late " + KeyAboveMaximum, "",
-		},
 	} {
 		test.decision.Seen = seen
 		outcome, score, listed := test.decision.Evaluate(), "", ""

@@ -1,11 +1,10 @@
 // Package decision holds what an instructor has decided about students. From these decisions it computes the final scores, and
 // which entries remain on the list "Needs your attention" (see package attention). It does no I/O.
 //
-// A decision is a command ("isrgrade decide") or an override in the configuration file. What it sets is an
-// [Adjustment]. That is appended to a log as a [Record], together with the [Facts] that the instructor could see: the
-// student's files, the measured score (what the program earned), lateness, and the student's entries on the list.
-// [Fold] replays the log. A student's current command and override make a [Decision], and [Decision.Evaluate] applies
-// two rules:
+// A decision is made with a command, "isrgrade decide". What it sets is an [Adjustment]. That is appended to a log as
+// a [Record], together with the [Facts] that the instructor could see: the student's files, the measured score (what
+// the program earned), lateness, and the student's entries on the list. [Fold] replays the log. The sum of a student's
+// commands makes a [Decision], and [Decision.Evaluate] applies two rules:
 //
 //   - A decision always applies to the score.
 //   - A decision "settles" the entries that the student had when it was made, which removes them from the list. If the

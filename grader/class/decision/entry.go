@@ -57,13 +57,12 @@ type EntryKind string
 
 // The kinds of [Entry]. Output folders store these strings, so they must not change.
 const (
-	KindUnfilled        EntryKind = "cell left unchanged"
-	KindNotInSheet      EntryKind = "not in the sheet"
-	KindNoSubmission    EntryKind = "no submission"
-	KindMatch           EntryKind = "match"
-	KindRemovedOverride EntryKind = "removed override"
-	KindPendingProgram  EntryKind = "pending program"
-	KindMissingProgram  EntryKind = "missing program"
+	KindUnfilled       EntryKind = "cell left unchanged"
+	KindNotInSheet     EntryKind = "not in the sheet"
+	KindNoSubmission   EntryKind = "no submission"
+	KindMatch          EntryKind = "match"
+	KindPendingProgram EntryKind = "pending program"
+	KindMissingProgram EntryKind = "missing program"
 
 	KindUngraded      EntryKind = "ungraded work"
 	KindNotDownloaded EntryKind = "not downloaded"
@@ -73,11 +72,9 @@ const (
 	// KindSeveral differs from "several", the key of releases up to 2.0.0, in which accepting chose no submission.
 	KindSeveral EntryKind = "one of several"
 
-	KindRollback     EntryKind = "return"
-	KindConflict     EntryKind = "conflict"
-	KindOutdated     EntryKind = "outdated"
-	KindOneMember    EntryKind = "one member"
-	KindFromFirstRun EntryKind = "inherited"
+	KindRollback EntryKind = "return"
+	KindConflict EntryKind = "conflict"
+	KindOutdated EntryKind = "outdated"
 )
 
 // Key returns the string that distinguishes the entry from the student's other entries. A decision stores the keys of the
@@ -102,7 +99,6 @@ const (
 	KeyHangs           = "hangs"
 	KeyLate            = "late"
 	KeyDraft           = "draft"
-	KeyAboveMaximum    = "above the maximum"
 	KeyNotInRoster     = "not in the roster"
 	KeyNotInSheet      = string(KindNotInSheet)
 	KeyDetail          = ": " // not a key, but the separator between an entry's Kind and Detail in a key

@@ -31,20 +31,16 @@ type Facts struct {
 	Unanswered []string `json:"unanswered,omitempty"`
 }
 
-// A Decision is what holds for a student now: the command and the override together, with the facts of this run.
+// A Decision is what holds for a student now: the sum of the commands, with the facts of this run.
 type Decision struct {
 	Name      string    // the student's name; needed only if there is no result
 	Seen, Now Facts     // the facts that the decision was made for, and the facts of this run
 	ChosenAt  time.Time // see [State.ChosenAt]
 	Does      string    // the decision's effect in words, such as "10 points deducted"
-	// OneMember is the text of a warning if the override's key names one member of a group, and otherwise "".
-	OneMember string
 
 	Total          result.Total   // the assignment's points, which Does, Points and Deduct are of
 	Points, Deduct *result.Points // the final score, or the points to subtract from the measured score
-	Reviewed       bool           // whether the instructor has marked it as reviewed, or confirmed it with a command
-	FromFirstRun   bool           // whether it is an override that the output folder's first run already had
-	CanUndo        bool           // whether a command changes the grade, so that "decide --undo" would revert that
+	CanUndo        bool           // whether it changes the grade, so that "decide --undo" would revert that
 	ChoosesProgram bool           // whether it says which of the student's files is graded
 	Pending        bool           // whether it chooses a program that no run has graded yet
 }
@@ -65,15 +61,8 @@ func (d Decision) Evaluate() Outcome {
 	score := Adjustment{Points: d.Points, Deduct: d.Deduct}.Of(d.Total).Score(d.Now, d.Total)
 	outcome := Outcome{Score: score, Settled: d.settled()}
 	outcome.Answered = slices.DeleteFunc(d.settled(), func(key string) bool { return !d.Seen.HasAnswer(key) })
-	list := func(kind EntryKind, m Message) {
-		if m != (Message{}) {
-			outcome.Listed = append(outcome.Listed, Entry{Kind: kind}.Saying(m))
-		}
-	}
-	list(KindOutdated, d.outdated())
-	list(KindOneMember, Message{Problem: d.OneMember})
-	if d.FromFirstRun && !d.Reviewed {
-		list(KindFromFirstRun, Message{Problem: d.Does})
+	if m := d.outdated(); m != (Message{}) {
+		outcome.Listed = []Entry{Entry{Kind: KindOutdated}.Saying(m)}
 	}
 	return outcome
 }
@@ -85,10 +74,6 @@ func (d Decision) settled() []string {
 		if d.Seen.Late == d.Now.Late {
 			keys = append(keys, KeyLate)
 		}
-	}
-	// A score above the maximum may be a typing error, so its entry is settled only if the instructor has confirmed it.
-	if d.Reviewed {
-		keys = append(keys, KeyAboveMaximum)
 	}
 	return keys
 }
@@ -167,7 +152,7 @@ func statusChanges(seen, now Status) []string {
 
 // removedEntries returns a phrase for each entry that the student had when the decision was made, and no longer has. It skips
 // the entry about a draft, which statusChanges reports. It also skips each key that has a detail (see [Entry.Key]), because
-// such an entry ends when the override or the files change, and that change is already reported.
+// such an entry ends when the decision or the files change, and that change is already reported.
 func removedEntries(seen, now Facts) []string {
 	var changes []string
 	for _, key := range seen.Entries {

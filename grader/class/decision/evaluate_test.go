@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"isrgrade/grader/class/assessment"
-	"isrgrade/grader/class/students"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
 )
@@ -64,26 +63,6 @@ func TestADecisionSettlesAnEntryOnlyForItsFiles(t *testing.T) {
 			d.Seen.Files, d.Now.Files = test.seen, test.now
 			if got := slices.Contains(d.Evaluate().Settled, "flaky"); got != test.want {
 				t.Errorf("settles the entry: got %t, want %t", got, test.want)
-			}
-		})
-	}
-}
-
-func TestAnInheritedOverrideIsListedUntilItIsAccepted(t *testing.T) {
-	for _, test := range []struct {
-		name                 string
-		inherited, confirmed bool
-		want                 int
-	}{
-		{name: "a new override", want: 0},
-		{name: "an override that is older than the folder", inherited: true, want: 1},
-		{name: "an accepted override that is older than the folder", inherited: true, confirmed: true, want: 0},
-	} {
-		t.Run(test.name, func(t *testing.T) {
-			d := unchangedDecision()
-			d.FromFirstRun, d.Reviewed = test.inherited, test.confirmed
-			if got := len(d.Evaluate().Listed); got != test.want {
-				t.Errorf("listed entries: got %d, want %d", got, test.want)
 			}
 		})
 	}
@@ -149,19 +128,19 @@ func TestNewSettingsNeedNoSecondDecisionOnLateWork(t *testing.T) {
 	}
 }
 
-func TestWhatAnOverrideDoesToAResult(t *testing.T) {
+func TestWhatADecisionDoesToAResult(t *testing.T) {
 	const resubmitted = "the files have changed"
 	earns80, failed := assessment.Assessment{
 		Grade: result.Grade{Score: 8000},
 	}, assessment.Assessment{Verdict: result.JudgeError}
 	for _, test := range []struct {
 		name     string
-		override Adjustment
+		decided  Adjustment
 		graded   assessment.Assessment
 		outdated string
 		want     string
 	}{
-		{"no override", Adjustment{}, earns80, "", "80"},
+		{"no decision", Adjustment{}, earns80, "", "80"},
 		{"a note", Adjustment{Note: "well done"}, earns80, "", "80, well done"},
 		{"a deduction", deduct10, earns80, "", "70, 10 deducted"},
 		{"a deduction after a judge error", deduct10, failed, "", "0"},
@@ -179,7 +158,7 @@ func TestWhatAnOverrideDoesToAResult(t *testing.T) {
 		},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			r := test.override.ApplyAndReview(test.graded, 0, test.outdated)
+			r := test.decided.ApplyAndReview(test.graded, 0, test.outdated)
 			parts := []string{r.Score().String(), r.DecisionNote}
 			if r.Reviewed {
 				parts = append(parts, "reviewed")
@@ -191,39 +170,6 @@ func TestWhatAnOverrideDoesToAResult(t *testing.T) {
 				t.Errorf("result: got %q, want %q", got, test.want)
 			}
 		})
-	}
-}
-
-func TestACommandConfirmsOnlyTheOverrideThatItSaw(t *testing.T) {
-	ada := students.Student{ID: "ada"}
-	accepted85 := Record{Student: ada, Adjustment: accept, AcceptedOverride: give85}
-	for _, test := range []struct {
-		name     string
-		command  Record
-		override Adjustment
-		want     bool
-	}{
-		{"decide --accept", accepted85, give85, true},
-		{"decide --note", Record{Student: ada, Adjustment: note, AcceptedOverride: give85}, give85, false},
-		{"the override is removed", accepted85, Adjustment{}, true},
-		{"the override is edited", accepted85, Adjustment{Points: points("90")}, false},
-		{
-			"the override was edited and changed back",
-			Record{Student: ada, Adjustment: accept, AcceptedOverride: give85, OverrideChanged: true}, give85, false,
-		},
-		{"the override itself says reviewed", Record{}, Adjustment{Points: points("85"), Reviewed: true}, true},
-	} {
-		t.Run(test.name, func(t *testing.T) {
-			if got := test.command.CombinedWith(test.override).Reviewed; got != test.want {
-				t.Errorf("is reviewed: got %t, want %t", got, test.want)
-			}
-		})
-	}
-}
-
-func TestACommandThatWasNeverGivenAcceptsNothing(t *testing.T) {
-	if (Record{}).Accepts(Adjustment{}) {
-		t.Error("a command that was never given accepts")
 	}
 }
 

@@ -27,7 +27,6 @@ type event func(*adasFolder)
 func folderAfter(history ...event) *adasFolder {
 	f := &adasFolder{
 		Store: Store{}.Clone(),
-		run:   Snapshot{Overrides: Overrides{}, FormerID: func(string) string { return "ada" }},
 		now:   Facts{Files: "1", Score: "0", Entries: []string{KeyZero}},
 	}
 	for _, happen := range history {
@@ -38,25 +37,10 @@ func folderAfter(history ...event) *adasFolder {
 
 func resubmit(f *adasFolder) { f.now.Files = "2" }
 func rescore(f *adasFolder)  { f.now.Score = "50" }
-func withdraw(f *adasFolder) { f.now = Facts{} }
 
 func batch(f *adasFolder) {
 	f.run.Facts = map[string]Facts{"ada": f.now}
 	f.Store = f.After(f.run)
-}
-
-// batchWith puts an override into grading.yaml, and runs batch.
-func batchWith(o Adjustment) event {
-	return func(f *adasFolder) {
-		f.run.Overrides["ada"] = o
-		batch(f)
-	}
-}
-
-// batchWithout removes the override from grading.yaml, and runs batch.
-func batchWithout(f *adasFolder) {
-	delete(f.run.Overrides, "ada")
-	batch(f)
 }
 
 // record adds a record to the log. It is about Ada unless it has another id.

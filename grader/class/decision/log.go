@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"isrgrade/grader/class/students"
+	"isrgrade/grader/internal/intake/downloadname"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
 )
@@ -17,7 +18,7 @@ import (
 type Record struct {
 	Kind    Kind             `json:"kind"`
 	Student students.Student `json:"student"` // only the fields that identify the student are set
-	// Adjustment holds the values that the command or override sets, such as points or a note.
+	// Adjustment holds the values that the command sets, such as points or a note.
 	Adjustment Adjustment `json:"set,omitzero"`
 	// Facts is what the reports showed of the student when the instructor made the decision.
 	Facts Facts `json:"facts,omitzero"`
@@ -27,23 +28,14 @@ type Record struct {
 	// Amends is set if the record changes only the note or the deduction, although Adjustment may repeat other parts.
 	Amends bool `json:"amends,omitempty"`
 	Stamp
-	File string `json:"file,omitempty"` // for an override, the configuration file that contains it
+	File string `json:"file,omitempty"` // for the kind Overridden, the configuration file
 	From string `json:"from,omitempty"` // if a merge has copied the record, the folder in which it was made
 	// FormerID is the student's previous id, if the id has changed. That happens when a submission appears or disappears,
 	// because a student has the platform's id with a submission and the roster's id without one.
 	FormerID string `json:"former_id,omitempty"`
 
-	// AcceptedOverride is the override that the student had when the command was given. The command counts as
-	// confirming it, and so settles the warnings about it, until a run finds a different one and sets OverrideChanged.
-	AcceptedOverride Adjustment `json:"covers,omitzero"`
-	OverrideChanged  bool       `json:"superseded,omitempty"`
 	// Pending is set if the command chooses a program that no run has graded yet.
 	Pending bool `json:"pending,omitempty"`
-	// FromFirstRun is set if the configuration file already had the override when the output folder was first graded.
-	// Such an override may be left over from another assignment.
-	FromFirstRun bool `json:"inherited,omitempty"`
-	// removed is the override from [State.Removed] whose warning a command has ended, so that an undo can restore it.
-	removed *Adjustment
 
 	// The following fields are set only in a record of the kind Merged.
 
@@ -68,21 +60,18 @@ type Kind string
 
 // These kinds record what an instructor does.
 const (
-	Commanded  Kind = "command"  // "isrgrade decide" has set the values in Record.Adjustment
-	Undone     Kind = "undo"     // "isrgrade decide --undo" has removed the student's whole command
-	Overridden Kind = "override" // the configuration file now has Record.Adjustment, which may be empty
-	Merged     Kind = "merged"   // "isrgrade merge" has added the records of another folder
+	Commanded Kind = "command" // "isrgrade decide" has set the values in Record.Adjustment
+	Undone    Kind = "undo"    // "isrgrade decide --undo" has removed the student's whole command
+	Merged    Kind = "merged"  // "isrgrade merge" has added the records of another folder
+	// Overridden is only in the history of a folder from before release 3.0.0, and has no effect. It says that the
+	// student's [Override] became Record.Adjustment, which may be empty.
+	Overridden Kind = "override"
 )
 
 // These kinds record the updates that isrgrade itself makes to an existing decision during a run.
 const (
-	Moved         Kind = "moved"          // the id of a student who has a command has changed from Record.FormerID
-	CommandFacts  Kind = "command facts"  // Record.Facts replaces the facts that are stored with the student's command
-	OverrideFacts Kind = "override facts" // Record.Facts replaces the facts that are stored with the student's override
-	// ScoreRestored says that the override in Record.Adjustment, which had changed a score, was removed from the
-	// configuration file. The list "Needs your attention" then warns of the removal. A later record with an empty one
-	// ends that warning.
-	ScoreRestored Kind = "score restored"
+	Moved        Kind = "moved"         // the id of a student who has a command has changed from Record.FormerID
+	CommandFacts Kind = "command facts" // Record.Facts replaces the facts that are stored with the student's command
 )
 
 // State holds each student's current decisions, history and merge conflicts, which [Fold] computes by replaying the log. Its
@@ -91,13 +80,7 @@ type State struct {
 	// Commands holds the sum of each student's calls of "isrgrade decide". It has three parts: the points or a
 	// deduction, the program to grade, and the note. A call that sets one part leaves the others as they are.
 	Commands map[string]Record
-	// Overrides holds the overrides of the configuration file, with the facts that the instructor saw when writing
-	// them. A student's command and override must not both change the grade.
-	Overrides map[string]Record
-	// Removed holds the overrides that had changed a score and were then removed from the configuration file. Each stays here
-	// as long as the list "Needs your attention" warns of its removal.
-	Removed Overrides
-	// History holds the records of the instructor's commands, undos and overrides, in the order in which they were added.
+	// History holds the records of the instructor's decisions and undos, in the order in which they were added.
 	History map[string][]Record
 	// Conflicts holds the decisions of other folders that a merge rejected in favor of this folder's. The instructor's next
 	// decision about the student clears them.
@@ -106,7 +89,7 @@ type State struct {
 
 // Fold replays the records of a log in order, and returns the resulting state.
 func Fold(log []Record) State {
-	s := State{map[string]Record{}, map[string]Record{}, Overrides{}, map[string][]Record{}, map[string][]Conflict{}}
+	s := State{map[string]Record{}, map[string][]Record{}, map[string][]Conflict{}}
 	for _, r := range log {
 		s.apply(r)
 	}
@@ -117,16 +100,11 @@ func (s State) apply(r Record) {
 	id := r.Student.ID
 	switch r.Kind {
 	case Commanded:
-		s.command(r)
+		s.Commands[id] = s.Commands[id].with(r)
 	case Undone:
-		s.undo(r)
+		delete(s.Commands, id)
 	case Merged:
 		s.merge(r)
-	case Overridden, OverrideFacts:
-		delete(s.Overrides, cmp.Or(r.FormerID, id))
-		if r.Adjustment != (Adjustment{}) {
-			s.Overrides[id] = Record{Adjustment: r.Adjustment, Facts: r.Facts, FromFirstRun: r.FromFirstRun}
-		}
 	case Moved:
 		if c, found := s.Commands[r.FormerID]; found && !s.Commands[id].Exists() {
 			delete(s.Commands, r.FormerID)
@@ -135,13 +113,8 @@ func (s State) apply(r Record) {
 		}
 	case CommandFacts:
 		if c, found := s.Commands[id]; found {
-			c.Facts, c.OverrideChanged, c.Pending = r.Facts, r.OverrideChanged, r.Pending
+			c.Facts, c.Pending = r.Facts, r.Pending
 			s.Commands[id] = c
-		}
-	case ScoreRestored:
-		delete(s.Removed, id)
-		if r.Adjustment != (Adjustment{}) {
-			s.Removed[id] = r.Adjustment
 		}
 	}
 	if r.FormerID != "" && r.FormerID != id {
@@ -156,54 +129,24 @@ func (s State) apply(r Record) {
 	}
 }
 
-// command applies the record of a command. The command also ends the warning about the student's removed override, if there is
-// one. That override is saved in the command, so that an undo can bring the warning back.
-func (s State) command(r Record) {
-	id := r.Student.ID
-	c := s.Commands[id].with(r)
-	if removed, found := s.Removed[id]; found {
-		c.removed = &removed
-	}
-	delete(s.Removed, id)
-	s.Commands[id] = c
-}
-
-func (s State) undo(r Record) {
-	id := r.Student.ID
-	c := s.Commands[id]
-	delete(s.Commands, id)
-	if c.removed != nil && !r.AcceptedOverride.ChangesGrade() {
-		s.Removed[id] = *c.removed
-	}
-}
-
 func (s State) merge(r Record) {
 	id := r.Student.ID
 	s.History[id], s.Conflicts[id] = append(s.History[id], r.Copied...), r.Conflicts
 	if r.Replaces {
-		s.undo(r)
+		delete(s.Commands, id)
 	}
 	if r.Replaces && r.Adjustment != (Adjustment{}) {
-		s.command(r)
+		s.Commands[id] = Record{}.with(r)
 	}
 }
 
-// Combined returns, by student id, the combined effect of each student's command and override. See
-// [Record.CombinedWith].
-func (s State) Combined(overrides Overrides) Overrides {
-	all := Overrides{}
-	maps.Copy(all, overrides)
-	for id, c := range s.Commands {
-		all[id] = c.CombinedWith(overrides[id])
+// IDs returns the ids of the students who have a command in any of the states, in the order of the reports.
+func IDs(states ...State) []string {
+	all := map[string]Record{}
+	for _, s := range states {
+		maps.Copy(all, s.Commands)
 	}
-	return all
-}
-
-// Has reports whether a student has a command, an override, or a warning about a removed override.
-func (s State) Has(id string) bool {
-	_, removed := s.Removed[id]
-	_, overridden := s.Overrides[id]
-	return removed || overridden || s.Commands[id].Exists()
+	return slices.SortedFunc(maps.Keys(all), downloadname.IDOrder())
 }
 
 // Programs returns, by student id, the programs that the instructor has chosen with "isrgrade decide --program".
@@ -221,10 +164,12 @@ func (s State) Programs() map[string]string {
 func (s State) DescribeHistory(id string, total result.Total) []string {
 	var lines []string
 	for _, r := range slices.SortedStableFunc(slices.Values(s.History[id]), func(a, b Record) int { return a.Time.Compare(b.Time) }) {
-		// Skip two kinds of records. An undo without a time was generated by the upgrade of an old folder, and is not a
-		// recorded action of the instructor. An override that a merge copied from another folder would appear twice, because
-		// this folder makes its own record of each override that it adopts.
-		if !(r.Kind == Undone && r.Time.IsZero()) && !(r.Kind == Overridden && r.From != "") {
+		// A folder that took an override from another one made a record of its own too.
+		isRepeated := r.Kind == Overridden && r.From != "" && slices.ContainsFunc(s.History[id], func(own Record) bool {
+			return own.Kind == Overridden && own.From == "" && own.Adjustment.Equal(r.Adjustment)
+		})
+		// An undo without a time was generated by the upgrade of an old folder, and is no action of the instructor.
+		if !isRepeated && (r.Kind != Undone || !r.Time.IsZero()) {
 			lines = append(lines, r.historyLine(total))
 		}
 	}

@@ -19,10 +19,9 @@ type Conflict struct {
 
 // A Source is a shard or a copy of an output folder that is being merged.
 type Source struct {
-	Name    string // the name that messages use for the folder, such as "shard 1/2"
-	IsShard bool
-	Store   Store
-	Total   result.Total // of the merged class; a [Conflict] is worded in these points
+	Name  string // the name that messages use for the folder, such as "shard 1/2"
+	Store Store
+	Total result.Total // of the merged class; a [Conflict] is worded in these points
 }
 
 // MergeCommands merges the commands of another folder into s. For each student, it compares the records of the two logs:
@@ -41,13 +40,20 @@ func (s *Store) MergeCommands(source Source, present []students.Student, stamp S
 			owners[r.Identity()] = id
 		}
 	}
+	recorded := map[string]Override{}
+	maps.Copy(recorded, source.Store.Overrides)
+	maps.Copy(recorded, s.Overrides)
+	s.Overrides = recorded
 	directory := students.NewDirectory(present)
 	for _, id := range slices.Sorted(maps.Keys(source.Store.History)) {
-		theirs := recordsOf(source.Store.History[id], Commanded, Undone)
+		theirs := source.Store.History[id]
 		if len(theirs) == 0 {
 			continue
 		}
 		student := theirs[len(theirs)-1].Student
+		if c, found := source.Store.Commands[id]; found { // The record of an override has only the student's id.
+			student = c.Student
+		}
 		student.ID = id
 		student.ID = cmp.Or(owners[theirs[0].Identity()], directory.CurrentID(student))
 		if r := s.mergedCommand(student.ID, source, id); len(r.Copied) > 0 {
@@ -61,7 +67,7 @@ func (s *Store) MergeCommands(source Source, present []students.Student, stamp S
 // [Store.MergeCommands]. The student has the given id in this folder, and theirID in the source. If the source has nothing new,
 // the result is the zero Record.
 func (s *Store) mergedCommand(id string, source Source, theirID string) Record {
-	ours, theirs := recordsOf(s.History[id], Commanded, Undone), recordsOf(source.Store.History[theirID], Commanded, Undone)
+	ours, theirs := s.History[id], source.Store.History[theirID]
 	own, other := s.Commands[id], source.Store.Commands[theirID]
 	copied := source.copyMissing(theirs, ours)
 	if len(copied) == 0 {
@@ -84,7 +90,7 @@ func (s *Store) mergedCommand(id string, source Source, theirID string) Record {
 		own = other
 		r = own.As(Merged, Stamp{})
 		r.Replaces = true
-	case !own.Adjustment.hasSameParts(other.Adjustment):
+	case !own.Adjustment.HasSameParts(other.Adjustment):
 		last := theirs[len(theirs)-1]
 		conflicts = append(conflicts, Conflict{last.Identity(), source.Name, other.inWords(source.Total)})
 	case own.Exists() && own.Facts.Files == other.Facts.Files && own.Facts.Score == other.Facts.Score:
@@ -97,66 +103,6 @@ func (s *Store) mergedCommand(id string, source Source, theirID string) Record {
 	isOwn := func(c Conflict) bool { return c.Does == own.inWords(source.Total) }
 	r.Copied, r.Conflicts = copied, slices.DeleteFunc(conflicts, isOwn)
 	return r
-}
-
-// MergeOverride returns the override that a student has after a merge, given this folder's override (ours) and the source's
-// (theirs). It is a three-way merge whose base is the last override that both logs have recorded. If only one side has changed
-// the override since then, that side wins. If both have, this folder wins and records a conflict.
-//
-// The logs may have no record in common, because a newly graded folder reads its overrides from the configuration file and
-// starts its own log. The base for such a source is lastMerged, the override that the source of the previous merge had.
-func (s *Store) MergeOverride(id string, ours, theirs, lastMerged Adjustment, source Source, stamp Stamp) Adjustment {
-	history := recordsOf(source.Store.History[id], Overridden)
-	var base Adjustment
-	if source.IsShard || len(history) > 0 && history[0].FromFirstRun {
-		base = lastMerged
-	}
-	for _, r := range history {
-		if hasIdentity(s.History[id], r.Identity()) {
-			base = r.Adjustment
-		}
-	}
-	merged := Record{Kind: Merged, Student: students.Student{ID: id}, Stamp: stamp, Copied: source.copyMissing(history, s.History[id]), Conflicts: s.Conflicts[id]}
-	switch {
-	case theirs.Equal(ours) && theirs.Key != base.Key, !theirs.Equal(base) && ours.Equal(base):
-		ours = theirs
-	case !theirs.Equal(base) && !theirs.Equal(ours):
-		conflict := Conflict{From: source.Name, Does: theirs.asOverride(source.Total)}
-		merged.Conflicts = append(slices.Clip(merged.Conflicts), conflict)
-	}
-	if len(merged.Copied) > 0 || len(merged.Conflicts) > len(s.Conflicts[id]) {
-		s.Add(merged)
-	}
-	return ours
-}
-
-// KeepOneGrade prevents a merge from leaving a student with both a command and an override that change the grade. That can
-// happen if one folder used a command and the other an override. It is called after both are merged, and returns the override
-// to use. If both change the grade, it restores ownCommand and returns ownOverride, which this folder had before the merge, and
-// records a conflict. Otherwise it returns merged.
-func (s *Store) KeepOneGrade(
-	id string, ownCommand Record, ownOverride, merged Adjustment, source Source, stamp Stamp,
-) Adjustment {
-	command := s.Commands[id]
-	if !merged.ChangesGrade() || !command.Adjustment.ChangesGrade() {
-		return merged
-	}
-	conflict := Conflict{From: source.Name, Does: merged.asOverride(source.Total)}
-	if ownOverride.ChangesGrade() {
-		conflict.Does = command.inWords(source.Total)
-	}
-	r := ownCommand.As(Merged, stamp)
-	r.Student, r.Replaces, r.Conflicts = command.Student, true, append(slices.Clip(s.Conflicts[id]), conflict)
-	s.Add(r)
-	return ownOverride
-}
-
-// MergeRemovals copies the source's warnings about overrides that were removed from the configuration file. It is needed only
-// when merging into a new folder. An existing folder notices a removal itself, by comparing with its last run.
-func (s *Store) MergeRemovals(source Source, stamp Stamp) {
-	for _, id := range IDs(source.Store.Removed) {
-		s.Add(Record{Kind: ScoreRestored, Student: students.Student{ID: id}, Adjustment: source.Store.Removed[id], Stamp: stamp})
-	}
 }
 
 // copyMissing returns copies of those records that are not in known. It sets their From to the source's name, unless they already
@@ -172,10 +118,6 @@ func (source Source) copyMissing(records, known []Record) []Record {
 	return copied
 }
 
-func recordsOf(history []Record, kinds ...Kind) []Record {
-	return slices.DeleteFunc(slices.Clone(history), func(r Record) bool { return !slices.Contains(kinds, r.Kind) })
-}
-
 func hasIdentity(records []Record, identity string) bool {
 	return slices.ContainsFunc(records, func(r Record) bool { return r.Identity() == identity })
 }
@@ -184,8 +126,8 @@ func hasIdentity(records []Record, identity string) bool {
 // the same identity.
 func (r Record) Identity() string { return encoded([]any{r.Kind, r.Student.ID, r.Time, r.Adjustment}) }
 
-// hasSameParts reports whether two commands have the same effect on the grade, and the same note.
-func (a Adjustment) hasSameParts(other Adjustment) bool {
+// HasSameParts reports whether two commands have the same effect on the grade, and the same note.
+func (a Adjustment) HasSameParts(other Adjustment) bool {
 	a.Reviewed = other.Reviewed
 	return a.Equal(other)
 }
@@ -194,24 +136,13 @@ func (r Record) inWords(total result.Total) string {
 	return cmp.Or(r.In(total).Describe(), "no decision") + r.Adjustment.quotedNote()
 }
 
-func (a Adjustment) asOverride(total result.Total) string {
-	if a == (Adjustment{}) {
-		return "no override"
-	}
-	return "the override " + a.In(total).Describe() + a.quotedNote()
-}
-
 // DescribeConflicts describes a student's decision in this folder, followed by the other folders' decisions that merges have
 // rejected, as in "10 points deducted here, but accepted in shard 1/2". It returns "" if the student has no conflicts.
-func (s State) DescribeConflicts(id string, override Adjustment, total result.Total) string {
+func (s State) DescribeConflicts(id string, total result.Total) string {
 	if len(s.Conflicts[id]) == 0 {
 		return ""
 	}
-	text := s.Commands[id].inWords(total)
-	if override != (Adjustment{}) && !s.Commands[id].Adjustment.ChangesGrade() {
-		text = override.asOverride(total)
-	}
-	text += " here"
+	text := s.Commands[id].inWords(total) + " here"
 	for _, c := range s.Conflicts[id] {
 		text += ", but " + c.Does + " in " + c.From
 	}

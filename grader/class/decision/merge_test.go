@@ -13,7 +13,7 @@ import (
 // state returns ada's decision and, if she is listed, the text of that entry.
 func (t *team) state(name string) (decision, listed string) {
 	present := Fold(t.folder(name).Log)
-	return present.Commands["ada"].inWords(0), present.DescribeConflicts("ada", Adjustment{}, 0)
+	return present.Commands["ada"].inWords(0), present.DescribeConflicts("ada", 0)
 }
 
 func TestTheRuleForMergingCommands(t *testing.T) {
@@ -125,52 +125,4 @@ func TestAMergeFindsAStudentUnderAnotherID(t *testing.T) {
 	if present := Fold(copies.do("m merge a").folder("m").Log); len(present.Commands) > 0 || len(present.History["501"]) != 2 {
 		t.Errorf("the commands are %v, and the histories %v", present.Commands, present.History)
 	}
-}
-
-// A log is a list of overrides, each with the time at which its folder first read it. An override of 0 is none.
-func TestTheRuleForMergingOverrides(t *testing.T) {
-	for _, test := range []struct {
-		rule, ours, theirs, lastMerged string
-		isShard                        bool
-		want                           string
-		isListed                       bool
-	}{
-		{"a copy has changed it", "85@1", "85@1 70@2", "0", false, "70", false},
-		{"a copy has removed it", "85@1", "85@1 0@2", "0", false, "0", false},
-		{"an old copy changes nothing", "85@1 70@2", "85@1", "0", false, "70", false},
-		{"nor does one that never had it", "85@1", "", "85", false, "85", false},
-		{"both have changed it", "85@1 70@2", "85@1 60@3", "0", false, "70", true},
-		{"new shards have changed it", "85@1", "70@2", "85", true, "70", false},
-		{"new shards have removed it", "85@1", "", "85", true, "0", false},
-		{"new shards still have the old one", "85@1 70@2", "85@3", "85", true, "70", false},
-	} {
-		ourStore, ours := logOfOverrides(test.ours)
-		theirStore, theirs := logOfOverrides(test.theirs)
-		source := Source{Name: "a", IsShard: test.isShard, Store: theirStore}
-		got := ourStore.MergeOverride("ada", ours, theirs, overrideOf(test.lastMerged), source, Stamp{})
-		if !got.Equal(overrideOf(test.want)) || (ourStore.DescribeConflicts("ada", got, 0) != "") != test.isListed {
-			t.Errorf("%s: the override is %s, and the conflicts are %v", test.rule, got, ourStore.Conflicts)
-		}
-		if records := len(ourStore.Log); !ourStore.MergeOverride("ada", got, theirs, theirs, source, Stamp{}).Equal(got) || len(ourStore.Log) != records {
-			t.Errorf("%s: merging again changes something", test.rule)
-		}
-	}
-}
-
-func overrideOf(text string) Adjustment {
-	if text == "0" {
-		return Adjustment{}
-	}
-	return Adjustment{Points: points(text)}
-}
-
-func logOfOverrides(text string) (store Store, last Adjustment) {
-	store = store.Clone()
-	for word := range strings.FieldsSeq(text) {
-		value, at, _ := strings.Cut(word, "@")
-		last = overrideOf(value)
-		stamp := Stamp{Time: newTeam().now.AddDate(0, 0, int(*points(at)))}
-		store.Add(Record{Kind: Overridden, Student: students.Student{ID: "ada"}, Adjustment: last, Stamp: stamp})
-	}
-	return store, last
 }

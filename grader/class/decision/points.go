@@ -78,15 +78,7 @@ func (f Facts) scoreIn(total result.Total) string {
 	return f.Score
 }
 
-// IsReinterpreted reports whether an override has the same number as in the last run, but of another total, and has not
-// been confirmed since. The argument total is that of its file; a percentage means the same of every total.
-func (a Adjustment) IsReinterpreted(last Adjustment, total result.Total) bool {
-	isSameNumber := a.Number() == last.Number() && (a.Points == nil) == (last.Points == nil)
-	isConfirmed := a.Revision != last.Revision || a.Reviewed && !last.Reviewed
-	return isSameNumber && a.OutOf == total && a.OutOf != last.OutOf && !isConfirmed
-}
-
-// HadPoints returns the ids of the students whose points any command or override has ever set.
+// HadPoints returns the ids of the students whose points any decision has ever set.
 func (s Store) HadPoints() map[string]bool {
 	ids := map[string]bool{}
 	for _, r := range s.Log {

@@ -36,30 +36,3 @@ func TestADecisionKeepsItsShareOfAnyTotal(t *testing.T) {
 		}
 	}
 }
-
-func TestWhichOverridesAnotherTotalWouldChange(t *testing.T) {
-	last, same := deductionOf(500, 10000), deductionOf(500, 2000)
-	with := func(a Adjustment, revision int, reviewed bool) Adjustment {
-		a.Revision, a.Reviewed = revision, reviewed
-		return a
-	}
-	for _, test := range []struct {
-		name      string
-		last, now Adjustment
-		want      bool
-	}{
-		{"the same number", last, same, true},
-		{"it was reviewed before", with(last, 0, true), with(same, 0, true), true},
-		{"the total is the same", same, same, false},
-		{"the number is converted", last, deductionOf(100, 2000), false},
-		{"it is points now", last, pointsOf(500, 2000), false},
-		{"it is a percentage now", deductionOf(500, 1000), last, false},
-		{"a new revision", last, with(same, 1, false), false},
-		{"it is reviewed now", last, with(same, 0, true), false},
-		{"a zero", pointsOf(0, 10000), pointsOf(0, 2000), false},
-	} {
-		if got := test.now.IsReinterpreted(test.last, 2000); got != test.want {
-			t.Errorf("%s: got %t, want %t", test.name, got, test.want)
-		}
-	}
-}

@@ -67,6 +67,17 @@ func TestWhenADeductionIsLost(t *testing.T) {
 			"points follow an undone deduction",
 			[]event{decide(deduct10), record(Record{Kind: Undone}), decide(give85)}, false,
 		},
+		{
+			"points replace the deduction of an old override",
+			[]event{record(Record{Kind: Overridden, Adjustment: deduct10}), decide(give85)}, true,
+		},
+		{
+			"that override had been removed",
+			[]event{
+				record(Record{Kind: Overridden, Adjustment: deduct10}), record(Record{Kind: Overridden}), decide(give85),
+			},
+			false,
+		},
 		{"the deduction still applies", []event{decide(deduct10)}, false},
 	} {
 		t.Run(test.name, func(t *testing.T) {
@@ -92,7 +103,7 @@ func TestWhatTheHistorySays(t *testing.T) {
 		{"a command removes the note", Record{Kind: Commanded, ClearsNote: true}, "note removed"},
 		{"a command changes the note", Record{Kind: Commanded, Adjustment: note}, `note changed ("a")`},
 		{"an override with a note", Record{Kind: Overridden, Adjustment: note}, `a note ("a")`},
-		{"an override from a copy", Record{Kind: Overridden, Adjustment: note, From: "copy"}, ""},
+		{"an override from a copy", Record{Kind: Overridden, Adjustment: note, From: "copy"}, `a note ("a")`},
 		{"a removed override", Record{Kind: Overridden}, "removed"},
 		{"an undo with a time", Record{Kind: Undone, Time: time.Unix(1, 0)}, "undone"},
 		{"an undo without a time", Record{Kind: Undone}, ""},

@@ -23,6 +23,8 @@ type Store struct {
 	Log     []Record         `json:"log,omitempty"`
 	// Refused holds the work that refused batches have seen, until it is graded or gone.
 	Refused []Work `json:"refused,omitempty"`
+	// Overrides holds those that the folder, or one that was merged into it, has converted to commands.
+	Overrides map[string]Override `json:"overrides,omitempty"`
 	// State is the result of replaying Log with [Fold]. It is not stored.
 	State `json:"-"`
 
@@ -67,8 +69,9 @@ func (s *Store) Follow(last, present []students.Student, stamp Stamp) {
 
 // LostDeduction returns the deduction that a student's present points have replaced, or nil.
 func (s Store) LostDeduction(id string, total result.Total) *result.Points {
-	for _, r := range slices.Backward(recordsOf(s.History[id], Commanded, Undone)) {
-		if r.Kind == Undone || s.Commands[id].Adjustment.Points == nil {
+	for _, r := range slices.Backward(s.History[id]) {
+		replacesAll := r.Kind == Undone || r.Kind == Overridden && r.Adjustment.Deduct == nil
+		if replacesAll || s.Commands[id].Adjustment.Points == nil {
 			break
 		}
 		if r.Adjustment.Deduct != nil {
@@ -87,17 +90,10 @@ func (s Store) Students() []students.Student {
 	return append(all, s.Rows.Students()...)
 }
 
-// Describe describes a student's command and override in words, with their notes. The argument file is the name to print for
-// the configuration file that contains the override.
-func (s Store) Describe(id string, overrides Overrides, file string, total result.Total) string {
-	var parts []string
-	if c, found := s.Commands[id]; found {
-		parts = append(parts, c.In(total).Describe()+c.Adjustment.quotedNote())
-	}
-	if override, found := overrides[id]; found {
-		parts = append(parts, override.In(total).Describe()+override.quotedNote()+", in "+file)
-	}
-	return strings.Join(parts, "; ")
+// Describe describes a student's command in words, with its note. It returns "" if there is none.
+func (s State) Describe(id string, total result.Total) string {
+	c := s.Commands[id]
+	return c.In(total).Describe() + c.Adjustment.quotedNote()
 }
 
 // CommandFacts returns the facts to store with a new "decide" command. Facts are a snapshot of a student's situation, which
@@ -189,23 +185,14 @@ func (s *Store) UpdateDigest(id, digest string, stamp Stamp) {
 	old := shown.Files
 	shown.Files = digest
 	s.Shown[id] = shown
-	if written, found := s.Overrides[id]; found && written.Facts.Files == old {
-		written.Facts.Files = digest
-		s.Add(written.overrideRecord(OverrideFacts, id, stamp))
-	}
 	if c, found := s.Commands[id]; found && c.Facts.Files == old {
 		c.Facts.Files = digest
 		s.Add(c.factsRecord(stamp))
 	}
 }
 
-func (r Record) overrideRecord(kind Kind, id string, stamp Stamp) Record {
-	r.Student = students.Student{ID: id}
-	return r.As(kind, stamp)
-}
-
 func (r Record) factsRecord(stamp Stamp) Record {
-	return Record{Kind: CommandFacts, Student: students.Student{ID: r.Student.ID}, Facts: r.Facts, OverrideChanged: r.OverrideChanged, Pending: r.Pending, Stamp: stamp}
+	return Record{Kind: CommandFacts, Student: students.Student{ID: r.Student.ID}, Facts: r.Facts, Pending: r.Pending, Stamp: stamp}
 }
 
 // encoded returns the JSON encoding of a value. Comparing encodings finds only the differences that would be stored. For

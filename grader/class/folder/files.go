@@ -81,15 +81,15 @@ func (f Folder) readRun() (storedRun, error) {
 	return upgradeRun(m, number), nil
 }
 
-// decisions reads the decision log and the facts that the last reports showed, and converts them to the current format.
+// decisions reads the decision log and the facts that the reports of a run showed, in the current format.
 // A folder from before release 1.4.0 has no such file. The result's Shown is then nil, and only [Folder.Load] completes
 // it.
-func (f Folder) decisions() (decision.Store, error) {
+func (f Folder) decisions(run storedRun) (decision.Store, error) {
 	var stored storedFacts
 	if err := readJSON(f.path(factsFile), &stored); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return decision.Store{}.Clone(), fmt.Errorf("read %s: %w; restore the file, or remove it and lose every decision that is not an override", f.path(factsFile), err)
+		return decision.Store{}.Clone(), fmt.Errorf("read %s: %w; restore the file, or remove it and lose every decision", f.path(factsFile), err)
 	}
-	return stored.upgraded(), nil
+	return f.convertOverrides(run, stored), nil
 }
 
 // WriteDecisions stores the decision log and the facts that the reports show. Both are in one file, so that they are replaced

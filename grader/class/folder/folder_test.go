@@ -28,7 +28,7 @@ func folderWith(t *testing.T, files map[string]string) Folder {
 
 func decide(id string) func(*Writer) error {
 	return func(w *Writer) error {
-		store, err := w.decisions()
+		store, err := w.decisions(storedRun{})
 		store.Add(decision.Record{
 			Kind: decision.Commanded, Student: students.Student{ID: id},
 			Adjustment: decision.Adjustment{Reviewed: true},
@@ -76,7 +76,7 @@ func TestShortCommandsWaitForEachOther(t *testing.T) {
 		commands.Go(func() { errs[i] = f.Change(decide(fmt.Sprint(i))) })
 	}
 	commands.Wait()
-	if store, err := f.decisions(); errors.Join(append(errs, err)...) != nil || len(store.Commands) != len(errs) {
+	if store, err := f.decisions(storedRun{}); errors.Join(append(errs, err)...) != nil || len(store.Commands) != len(errs) {
 		t.Errorf("the errors are %v, and the commands %v", errs, store.Commands)
 	}
 }
@@ -187,8 +187,8 @@ func TestDecisionsOfEarlierReleasesOpenWhole(t *testing.T) {
 	} {
 		f := folderWith(t, map[string]string{"state/facts.json": string(journal.WithChecksum([]byte(`{"shown": {}, ` + test.facts + "}")))})
 		for _, when := range []string{"as it was", "after it was written again"} {
-			store, err := f.decisions()
-			got, history := store.Describe("ada", nil, "", 0), store.DescribeHistory("ada", 0)
+			store, err := f.decisions(storedRun{})
+			got, history := store.Describe("ada", 0), store.DescribeHistory("ada", 0)
 			isListed := len(store.Conflicts["ada"]) > 0
 			if err != nil || got != test.want || len(history) != test.history || isListed != test.isListed {
 				t.Errorf("%s, %s: the decision is %q (%v), with %q and %v",

@@ -46,7 +46,7 @@ func (f Folder) Load(results *journal.Journal, upgrader Upgrader) (State, error)
 	}
 
 	state := State{Run: run.Manifest, Journal: results}
-	state.Store, err = f.decisions()
+	state.Store, err = f.decisions(run)
 	f.relocate(state.Store.Refused)
 	if err != nil || state.Store.Shown != nil {
 		return state, err
@@ -71,7 +71,7 @@ func (f Folder) relocate(refused []decision.Work) {
 // factsFromJournal completes the facts of a folder that has no facts.json. They matter only to its overrides, so
 // without any the journal stays closed.
 func (f Folder) factsFromJournal(state State, upgrader Upgrader) (decision.Store, error) {
-	if len(state.Run.Overrides) == 0 {
+	if len(state.Store.Overrides) == 0 {
 		return state.Store, nil
 	}
 	results, err := f.ReadJournal()

@@ -12,31 +12,27 @@ import (
 )
 
 // storedFacts is the content of facts.json, with the fields of all releases, so that any of them can be decoded. Releases 1.4.0
-// and 1.5.0 had no log. They stored only the current decisions, in Written, RemovedEarlier, Given and Merged.
+// and 1.5.0 had no log. They stored only the current decisions, in Written, Given and Merged.
 type storedFacts struct {
 	decision.Store
-	Records        []storedRecord            `json:"log"` // decoded instead of Store.Log, which has the same JSON key
-	Written        map[string]storedOverride `json:"decisions"`
-	RemovedEarlier decision.Overrides        `json:"removed"`
-	Given          map[string]storedCommand  `json:"commands"`
-	Merged         map[string]storedCommand  `json:"merged_commands"` // the commands that the shards had at the last merge
+	Records []storedRecord            `json:"log"` // decoded instead of Store.Log, which has the same JSON key
+	Written map[string]storedOverride `json:"decisions"`
+	Given   map[string]storedCommand  `json:"commands"`
+	Merged  map[string]storedCommand  `json:"merged_commands"` // the commands that the shards had at the last merge
 	// Release 1.6.0 stored the filled sheets instead of rows.
 	Filled []filledSheet `json:"filled"`
 }
 
 type storedOverride struct {
-	Adjustment   decision.Adjustment `json:"override"`
-	Facts        decision.Facts      `json:"facts"`
-	FromFirstRun bool                `json:"inherited"`
+	Adjustment decision.Adjustment `json:"override"`
+	Facts      decision.Facts      `json:"facts"`
 }
 
 type storedCommand struct {
 	storedOverride
-	Student          students.Student     `json:"student"`
-	AcceptedOverride decision.Adjustment  `json:"covers"`
-	Removed          *decision.Adjustment `json:"removed"` // a removed override whose warning the command has ended
-	OverrideChanged  bool                 `json:"superseded"`
-	Pending          bool                 `json:"pending"`
+	Student         students.Student `json:"student"`
+	OverrideChanged bool             `json:"superseded"`
+	Pending         bool             `json:"pending"`
 }
 
 // A filledSheet is what release 1.6.0 stored of a file that "grades fill" had written.
@@ -60,10 +56,9 @@ func (f storedFacts) upgraded() decision.Store {
 	for _, r := range f.Records {
 		log.add(r)
 	}
-	addRemoved := func(id string, removed decision.Adjustment) {
-		store.Add(decision.Record{Kind: decision.ScoreRestored, Student: students.Student{ID: id}, Adjustment: removed})
+	for _, id := range slices.Sorted(maps.Keys(f.Written)) {
+		store.Add(f.Written[id].historyRecord(id))
 	}
-	addOverrides(&store, f.Written)
 	for _, id := range slices.Sorted(maps.Keys(f.Merged)) {
 		given, merged := f.Given[id], f.Merged[id]
 		if given.Student.ID != "" && given.Adjustment.Equal(merged.Adjustment) {
@@ -79,13 +74,7 @@ func (f storedFacts) upgraded() decision.Store {
 		if merged, found := f.Merged[id]; found && given.Adjustment.Equal(merged.Adjustment) {
 			shard = unknownShard
 		}
-		if given.Removed != nil {
-			addRemoved(id, *given.Removed)
-		}
 		log.add(given.record(shard))
-	}
-	for _, id := range decision.IDs(f.RemovedEarlier) {
-		addRemoved(id, f.RemovedEarlier[id])
 	}
 	for _, file := range f.Filled {
 		store.Sheets = withFilledFile(store.Sheets, file)
@@ -137,14 +126,11 @@ func withFilledFile(sheets decision.Sheets, file filledSheet) decision.Sheets {
 func (c storedCommand) record(shard string) storedRecord {
 	return storedRecord{
 		Shard: shard,
-		Kind:  decision.Commanded, Student: c.Student, Adjustment: c.Adjustment, Facts: c.Facts,
-		AcceptedOverride: c.AcceptedOverride, OverrideChanged: c.OverrideChanged, Pending: c.Pending,
+		Kind:  decision.Commanded, Student: c.Student, Adjustment: c.Adjustment, Facts: c.Facts, Pending: c.Pending,
 	}
 }
 
-func addOverrides(store *decision.Store, all map[string]storedOverride) {
-	for _, id := range slices.Sorted(maps.Keys(all)) {
-		w := all[id]
-		store.Add(decision.Record{Kind: decision.Overridden, Student: students.Student{ID: id}, Adjustment: w.Adjustment, Facts: w.Facts, FromFirstRun: w.FromFirstRun})
-	}
+func (o storedOverride) historyRecord(id string) decision.Record {
+	student := students.Student{ID: id}
+	return decision.Record{Kind: decision.Overridden, Student: student, Adjustment: o.Adjustment, Facts: o.Facts}
 }

@@ -17,7 +17,7 @@ import (
 func storeOf(t *testing.T, fields string) decision.Store {
 	t.Helper()
 	text := journal.WithChecksum([]byte(`{"shown": {}, ` + fields + "}"))
-	store, err := folderWith(t, files{"state/facts.json": string(text)}).decisions()
+	store, err := folderWith(t, files{"state/facts.json": string(text)}).decisions(storedRun{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -70,13 +70,13 @@ func TestAnOverrideOfAnEarlyReleaseKeepsTheFilesThatItWasWrittenFor(t *testing.T
 		{"her submission is gone", overrideBasis{Content: "old"}, "", "old"},
 		{"she had none", overrideBasis{Absent: true}, "new", ""},
 	} {
-		last := decision.Store{}.Clone()
-		last.Overrides["ada"] = decision.Record{
-			Adjustment: decision.Adjustment{Reviewed: true}, Facts: decision.Facts{Files: test.now},
+		run := storedRun{
+			Overrides: map[string]decision.Override{"ada": {Reviewed: true}},
+			Bases:     map[string]overrideBasis{"ada": test.basis},
 		}
-		store := storedRun{Bases: map[string]overrideBasis{"ada": test.basis}}.upgradeFacts(decision.Store{}.Clone(),
-			last)
-		if got := store.Overrides["ada"].Facts.Files; got != test.want {
+		last := decision.Store{Shown: map[string]decision.Facts{"ada": {Files: test.now}}}
+		store := run.upgradeFacts(Folder(t.TempDir()).convertOverrides(run, storedFacts{}), last)
+		if got := store.Commands["ada"].Facts.Files; got != test.want {
 			t.Errorf("%s: got %q, want %q", test.name, got, test.want)
 		}
 	}
@@ -126,7 +126,7 @@ func TestAShardsCommandOfAnEarlyReleaseIsOverruledOnlyWhereItDisagrees(t *testin
 			records = append(records, fmt.Sprintf(record, "1/2", set))
 		}
 		store := storeOf(t, `"log": [`+strings.Join(records, ",")+"]")
-		got := store.Describe("ada", nil, "", 0)
+		got := store.Describe("ada", 0)
 		if got != test.want || (len(store.Conflicts["ada"]) > 0) != test.isListed {
 			t.Errorf("%s: the decision is %q, with the conflicts %v", test.name, got, store.Conflicts)
 		}
@@ -171,7 +171,7 @@ func TestACommandOfAReleaseWithoutALogRemembersItsShard(t *testing.T) {
 	} {
 		store := storeOf(t, `"commands": `+command(85)+`, "merged_commands": `+test.merged)
 		merged := lists.Filter(store.Log, func(r decision.Record) bool { return r.Kind == decision.Merged })
-		got := store.Describe("ada", nil, "", 0)
+		got := store.Describe("ada", 0)
 		if got != "score set to 85" || len(merged) != test.inShards ||
 			len(store.DescribeHistory("ada", 0)) != test.history {
 			t.Errorf("%s: the decision is %q, after %q", test.name, got, store.DescribeHistory("ada", 0))
@@ -201,7 +201,7 @@ func TestAShardsCommandOfAnEarlyReleaseAcceptsNothingByTheWay(t *testing.T) {
 func TestWhatFollowsACommandInTheLogOfAnEarlyRelease(t *testing.T) {
 	const here, shard = "", "1/2"
 	record := func(kind decision.Kind, shard, id string) storedRecord {
-		return storedRecord{decision.Record{Kind: kind, Student: students.Student{ID: id}}, shard}
+		return storedRecord{Kind: kind, Student: students.Student{ID: id}, Shard: shard}
 	}
 	gives := func(shard, id string, points result.Points) storedRecord {
 		r := record(decision.Commanded, shard, id)
@@ -241,7 +241,7 @@ func TestWhatFollowsACommandInTheLogOfAnEarlyRelease(t *testing.T) {
 		},
 		{
 			"or if only an override has moved",
-			log{gives(here, "ada", 85), moves(decision.OverrideFacts, "ada", "501"), gives(shard, "ada", 70)},
+			log{gives(here, "ada", 85), moves(overrideFacts, "ada", "501"), gives(shard, "ada", 70)},
 			"85 old 1",
 		},
 	} {

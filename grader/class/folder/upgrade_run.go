@@ -2,6 +2,8 @@ package folder
 
 import (
 	"cmp"
+	"maps"
+	"slices"
 
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/manifest"
@@ -15,6 +17,10 @@ type storedRun struct {
 	// FirstSuite is the digest of the run's cases, computed as the first release did. Releases up to 1.13.0 stored it,
 	// to recognize that release's results.
 	FirstSuite string `json:"first_suite,omitempty"`
+	// Overrides holds the run's overrides by student id, and MergedOverrides those of the folders of the last merge.
+	// Releases before 3.0.0 stored them.
+	Overrides       map[string]decision.Override `json:"overrides,omitempty"`
+	MergedOverrides map[string]decision.Override `json:"merged_overrides,omitempty"`
 	// Bases holds, by student id, what each override was written for. Releases 1.2.0 and 1.3.0 stored it.
 	Bases map[string]overrideBasis `json:"override_bases,omitempty"`
 	// UnreadConfig is the warning of releases up to 1.18.0 that the run did without the settings file.
@@ -34,6 +40,7 @@ func upgradeRun(m storedRun, schemaNumber int) storedRun {
 	const lastOldSchema = 13 // that of release 1.18.0
 	// In releases up to 1.4.0, a student without a submission could have the same id as someone else's submission.
 	m.Roster = students.WithDistinctIDs(m.Roster, m.Submissions)
+	m.Programs = m.chosenPrograms()
 	if schemaNumber > lastOldSchema {
 		return m
 	}
@@ -49,23 +56,24 @@ func upgradeRun(m storedRun, schemaNumber int) storedRun {
 	return m
 }
 
-// upgradeFacts fills in the facts and overrides of a store that was read from a folder of release 1.3.0 or earlier,
-// which had no facts.json. The argument last holds the facts that the caller has computed from the run's results.
+// upgradeFacts fills in the facts of a store that was read from a folder of release 1.3.0 or earlier, which had no
+// facts.json. The argument last holds the facts that the caller has computed from the run's results.
 func (m storedRun) upgradeFacts(store, last decision.Store) decision.Store {
-	all := map[string]storedOverride{}
-	for id, w := range last.Overrides {
+	store.Shown = last.Shown
+	for _, id := range slices.Sorted(maps.Keys(m.Overrides)) {
+		facts := last.Shown[id]
+		if override := m.Overrides[id]; override.Points == nil && !override.Reviewed {
+			facts.Entries = nil // Nothing shows that the instructor has seen them.
+		}
 		switch basis := m.Bases[id]; {
 		case basis.Absent:
-			w.Facts.Files, w.Facts.Score = "", ""
-		case basis.Changed || w.Facts.Files == "":
-			w.Facts.Files, w.Facts.Score = basis.Content, cmp.Or(basis.Score, w.Facts.Score)
+			facts.Files, facts.Score = "", ""
+		case basis.Changed || facts.Files == "":
+			facts.Files, facts.Score = basis.Content, cmp.Or(basis.Score, facts.Score)
 		default:
-			w.Facts.Score = cmp.Or(basis.Score, w.Facts.Score)
+			facts.Score = cmp.Or(basis.Score, facts.Score)
 		}
-		// These releases did not record which overrides the folder's first run had.
-		all[id] = storedOverride{Adjustment: w.Adjustment, Facts: w.Facts}
+		store.Add(decision.Record{Kind: decision.CommandFacts, Student: students.Student{ID: id}, Facts: facts})
 	}
-	store.Shown = last.Shown
-	addOverrides(&store, all)
 	return store
 }

@@ -14,6 +14,8 @@ import (
 type storedRecord struct {
 	decision.Record
 	Shard string `json:"shard"` // the shard from which release 1.6.0 merged the record; otherwise ""
+	// OverrideChanged is set if the student's override has changed since the command was given.
+	OverrideChanged bool `json:"superseded"`
 }
 
 // A logUpgrade converts a stored log record by record, and appends the results to store. The map local holds, by student id,
@@ -57,7 +59,7 @@ func (u logUpgrade) merged(r decision.Record) decision.Record {
 		local.Reviewed = c.Adjustment.Reviewed
 		c.Adjustment, conflicts = local, nil
 	case r.Kind == decision.Undone:
-		c, conflicts = decision.Record{Student: r.Student, AcceptedOverride: r.AcceptedOverride}, nil
+		c, conflicts = decision.Record{Student: r.Student}, nil
 	default:
 		set, overruled := splitParts(r.Adjustment, local)
 		if overruled.ChangesGrade() {
@@ -111,7 +113,7 @@ func withShardFacts(
 		c.Facts.Entries = slices.Compact(slices.Sorted(slices.Values(slices.Concat(c.Facts.Entries, r.Facts.Entries))))
 		c.Adjustment.Reviewed = c.Adjustment.Reviewed && !applied.ChangesGrade()
 	case !local.ChangesGrade():
-		c.Student, c.Facts, c.AcceptedOverride, c.OverrideChanged, c.Pending = r.Student, r.Facts, r.AcceptedOverride, r.OverrideChanged, r.Pending
+		c.Student, c.Facts, c.Pending = r.Student, r.Facts, r.Pending
 		c.Adjustment.Reviewed = r.Adjustment.Reviewed
 	}
 	return c

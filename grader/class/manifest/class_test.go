@@ -54,24 +54,15 @@ func TestAnotherClassDoesNotReplaceTheResults(t *testing.T) {
 }
 
 func TestTheIDThatAStudentHadInTheLastRun(t *testing.T) {
-	for _, test := range []struct{ name, last, gone, overridden, now, id, want string }{
-		{"nothing has changed", "501=ada 502", "", "501", "501=ada 502", "501", "501"},
-		{"points were set before Ada handed in", "(ada) 502", "", "ada", "501=ada 502", "501", "ada"},
-		{"the override had no effect yet", "502", "", "ada", "501=ada 502", "501", "ada"},
-		{"Ada had no override", "502", "", "", "501=ada 502", "501", "501"},
-		{"her login is the id of another submission", "ada 502", "", "ada", "501=ada ada", "501", "501"},
-		{"Ada has withdrawn her work", "500=ben 501=ada 502", "", "", "(ada) 502", "ada", "501"},
-		{"and is no longer listed", "500=ben 501=ada 502", "", "", "502", "ada", "501"},
-		{"it was gone already, with an override", "502", "501=ada", "501", "(ada) 502", "ada", "501"},
-		{"it was gone already, without one", "502", "501=ada", "", "(ada) 502", "ada", "ada"},
-		{"her submission is still there", "501=ada 502", "", "", "501 (ada)", "ada", "ada"},
-		{"she had an override under both ids", "501=ada 502", "", "ada 501", "(ada) 502", "ada", "ada"},
-		{"she was listed under both ids", "501=ada (ada)", "", "", "(ada) 502", "ada", "ada"},
+	for _, test := range []struct{ name, last, now, id, want string }{
+		{"nothing has changed", "(ada) 502", "(ada) 502", "ada", "ada"},
+		{"Ada has withdrawn her work", "500=ben 501=ada 502", "(ada) 502", "ada", "501"},
+		{"and is no longer listed", "500=ben 501=ada 502", "502", "ada", "501"},
+		{"it was gone already", "502", "(ada) 502", "ada", "ada"},
+		{"her submission is still there", "501=ada 502", "501 (ada)", "ada", "ada"},
+		{"she was listed under both ids", "501=ada (ada)", "(ada) 502", "ada", "ada"},
 	} {
-		m := Manifest{Submissions: classOf(test.last), Gone: classOf(test.gone), Overrides: decision.Overrides{}}
-		for id := range strings.FieldsSeq(test.overridden) {
-			m.Overrides[id] = decision.Adjustment{Reviewed: true}
-		}
+		m := Manifest{Submissions: classOf(test.last)}
 		if got := m.FormerID(test.id, classOf(test.now)); got != test.want {
 			t.Errorf("%s: got %s, want %s", test.name, got, test.want)
 		}

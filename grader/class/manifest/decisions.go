@@ -1,50 +1,33 @@
 package manifest
 
 import (
-	"fmt"
 	"slices"
 
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/students"
 )
 
-// Decisions combines each student's command and override into one [decision.Decision] for the reports, by student id.
+// Decisions returns each student's command as a [decision.Decision] for the reports, by student id.
 func (m Manifest) Decisions(store decision.Store) map[string]decision.Decision {
-	all, inSheets := map[string]decision.Decision{}, store.Rows.StudentsByID()
+	all := map[string]decision.Decision{}
 	submitted, known := students.NewDirectory(m.Submissions), m.Directory(store)
-	for id, joint := range store.Combined(m.Overrides) {
-		override, c := m.Overrides[id], store.Commands[id]
-		inForce := store.Overrides[id]
-		if c.Accepts(override) {
-			inForce = c
-		} else if !inForce.Adjustment.Equal(override) {
-			continue // the log gets an override only once its student has a result
-		}
-		joint = joint.In(m.Total)
+	for id, c := range store.Commands {
+		set := c.Adjustment.In(m.Total)
 		d := decision.Decision{
-			Seen: inForce.Facts, Now: store.Shown[id], Does: joint.Describe(),
-			Points: joint.Points, Deduct: joint.Deduct, Total: m.Total,
-			Reviewed:       override.Reviewed || c.Accepts(override) || c.Adjustment.ChangesGrade(),
+			Seen: c.Facts, Now: store.Shown[id], Does: set.Describe(),
+			Points: set.Points, Deduct: set.Deduct, Total: m.Total,
 			ChosenAt:       store.ChosenAt(id),
-			FromFirstRun:   inForce.FromFirstRun,
-			CanUndo:        c.Adjustment.ChangesGrade(),
-			ChoosesProgram: joint.Program != "",
+			CanUndo:        set.ChangesGrade(),
+			ChoosesProgram: set.Program != "",
+			Pending:        m.IsPending(id, set.Program),
 		}
-		if override == (decision.Adjustment{}) && !joint.ChangesGrade() {
+		if !set.ChangesGrade() {
 			d.Does = c.Describe()
 		}
 		if student, found := submitted.Find(id); !found {
 			d.Name = known.Person(id, "").Name
-		} else {
-			student = student.WithSheet(inSheets[id])
-			d.Pending = m.IsPending(id, c.Adjustment.Program)
-			if joint.Program != "" && student.Choice == "" {
-				d.Does = joint.DescribeWithoutProgram()
-			}
-			if student.IsMemberName(override.Key) && !c.Accepts(override) {
-				d.OneMember = fmt.Sprintf("the override of %q applies to all of %s",
-					override.Key, students.JoinNames(student.Members))
-			}
+		} else if set.Program != "" && student.Choice == "" {
+			d.Does = set.DescribeWithoutProgram()
 		}
 		all[id] = d
 	}

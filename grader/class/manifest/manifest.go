@@ -1,5 +1,5 @@
-// Package manifest defines the manifest of an output folder, which describes the folder's last run: its settings, students and
-// overrides. The package does no I/O; package folder reads and writes the manifest.
+// Package manifest defines the manifest of an output folder, which describes the folder's last run: its settings and
+// students. The package does no I/O; package folder reads and writes the manifest.
 package manifest
 
 import (
@@ -59,11 +59,7 @@ type Manifest struct {
 	Feedback string `json:"feedback,omitempty"`
 	// PageShow holds, by submission id, the exceptions to Show for single students' pages. They come from running batch with
 	// both --only and --show.
-	PageShow  map[string]result.Show `json:"page_show,omitempty"`
-	Overrides decision.Overrides     `json:"overrides,omitempty"` // the instructor's manual corrections of grades
-	// MergedOverrides holds the overrides that the other folders had at the last merge into this one. The next merge compares
-	// the overrides of a newly graded folder with them, to tell which have changed (see [decision.Store.MergeOverride]).
-	MergedOverrides decision.Overrides `json:"merged_overrides,omitempty"`
+	PageShow map[string]result.Show `json:"page_show,omitempty"`
 	// Programs holds, by student id, the programs that the instructor had chosen with "decide --program" when the run began. A
 	// choice that differs from this one has not been graded yet.
 	Programs map[string]string `json:"programs,omitempty"`
@@ -135,11 +131,7 @@ func (m Manifest) Known(store decision.Store, missing []students.Student) []stud
 	for _, gone := range m.Gone {
 		known = append(known, gone.Identity())
 	}
-	known = append(known, store.Students()...)
-	for _, id := range decision.IDs(m.Overrides, store.Removed) {
-		known = append(known, students.Student{ID: id})
-	}
-	return known
+	return append(known, store.Students()...)
 }
 
 // Directory returns the students of [Manifest.Known], for looking up their names.
@@ -147,37 +139,15 @@ func (m Manifest) Directory(store decision.Store) students.Directory {
 	return students.NewDirectory(m.Known(store, nil))
 }
 
-// A student's id can change between runs: it is the platform's id while the student has a submission, and the roster's id
-// otherwise. The following two methods find the id that a student had in an earlier run.
-
-// OverrideID returns the id under which the run stored the override of a submission's author. It
-// is one of the roster's ids (student.Keys) instead of student.ID if the author had no submission then.
-func (m Manifest) OverrideID(student students.Student) string {
-	if _, found := m.Overrides[student.ID]; found {
-		return student.ID
-	}
-	for _, key := range student.Keys {
-		_, overridden := m.Overrides[key]
-		if at := students.Index(m.Submissions, key); overridden && (at < 0 || m.Submissions[at].IsAbsent()) {
-			return key
-		}
-	}
-	return student.ID
-}
-
-// FormerID translates a student's id in a later run to the id that the student had in the run m. The argument
-// submissions holds those of the later run. If it finds no other id, FormerID returns id.
+// FormerID returns the id that a student without a submission had in the run m, given the submissions of a later run.
+// A student has the platform's id with a submission, and the roster's id otherwise. If it finds no other id, FormerID
+// returns id.
 func (m Manifest) FormerID(id string, submissions []students.Student) string {
-	if at := students.Index(submissions, id); at >= 0 && !submissions[at].IsAbsent() {
-		return m.OverrideID(submissions[at])
-	}
-	if _, found := m.Overrides[id]; found || students.Index(m.Submissions, id) >= 0 {
+	if students.Index(m.Submissions, id) >= 0 {
 		return id
 	}
-	for _, student := range slices.Concat(m.Submissions, m.Gone) {
-		_, overridden := m.Overrides[student.ID]
-		if slices.Contains(student.Keys, id) && students.Index(submissions, student.ID) < 0 &&
-			(overridden || students.Index(m.Submissions, student.ID) >= 0) {
+	for _, student := range m.Submissions {
+		if slices.Contains(student.Keys, id) && students.Index(submissions, student.ID) < 0 {
 			return student.ID
 		}
 	}

@@ -126,13 +126,7 @@ func (m Manifest) RollbackToNothing(change FileChange, lastID string, store deci
 	if lost == "" {
 		return Rollback{}, false
 	}
-	// A decision made with "isrgrade decide" is already stored under the student's new id. One from the overrides of
-	// the last run is still under the old id.
-	decisions := m.Decisions(store)
-	decided, found := decisions[change.ID]
-	if !found {
-		decided = decisions[lastID]
-	}
+	decided := m.Decisions(store)[change.ID] // It has already moved to the student's new id.
 	isOutdated := decided.Points != nil && decided.Seen.Files != lost
 	next := Rollback{Files: change.To, Newer: lost, Time: change.Time}
 	return next, isOutdated || m.isRollbackOpenDespite(lastID, decided)

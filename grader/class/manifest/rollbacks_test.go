@@ -220,15 +220,14 @@ func TestAStepBackToNothingIsFoundUnderTheLastID(t *testing.T) {
 		rollback         *Rollback
 		want             bool
 	}{
-		{name: "the override is older than the files", want: true},
-		{name: "the override is for the last files", decidedFor: "v3"},
+		{name: "the points are older than the files", want: true},
+		{name: "the points are for the last files", decidedFor: "v3"},
 		{name: "the last files were a step back", decidedFor: "v3", rollback: &Rollback{Files: "v3"}, want: true},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			last, store := adasFolder(test.rollback, nil, nil)
-			last.Overrides = decision.Overrides{"ada": points}
 			store.Add(decision.Record{
-				Kind: decision.Overridden, Student: students.Student{ID: "ada"}, Adjustment: points,
+				Kind: decision.Commanded, Student: students.Student{ID: "1815"}, Adjustment: points,
 				Facts: decision.Facts{Files: test.decidedFor},
 			})
 			if _, got := last.RollbackToNothing(change, "ada", store); got != test.want {

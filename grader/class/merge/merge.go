@@ -5,7 +5,6 @@ package merge
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 
 	"isrgrade/grader/class/decision"
@@ -28,9 +27,8 @@ type Target struct {
 type Merger struct {
 	Run      manifest.Manifest
 	Store    decision.Store
-	Settings *Source                    // the folder from which Run takes its settings, cases and roster
-	InShards map[string]decision.Record // the other folders' overrides, with the facts that they were written for
-	Arrived  decision.Arrivals          // when the files that count were downloaded
+	Settings *Source           // the folder from which Run takes its settings, cases and roster
+	Arrived  decision.Arrivals // when the files that count were downloaded
 	// Kept and Taken are lines for the user. Kept describes the settings and submissions for which the target's version was
 	// kept instead of another folder's. Taken describes the decisions that the merge has changed.
 	Kept, Taken []string
@@ -46,7 +44,7 @@ type Merger struct {
 func Into(own Target) *Merger {
 	return &Merger{
 		Run: own.Source.Run, Store: own.Source.Store, Settings: own.Source, own: own,
-		InShards: map[string]decision.Record{}, Arrived: decision.Arrivals{}, holders: map[string]*Source{},
+		Arrived: decision.Arrivals{}, holders: map[string]*Source{},
 		lostByFileTime: map[string]string{},
 	}
 }
@@ -54,7 +52,7 @@ func Into(own Target) *Merger {
 // Add merges one set of shards, or one folder with the whole class, into m.Run and m.Facts.
 func (m *Merger) Add(class FolderSet) error {
 	theirs, ours := class.run(), m.Run
-	if err := cmp.Or(ours.CheckMoodle(m.own.Source.Path, theirs.Moodle), m.checkIDs(class), m.checkOverrides(class)); err != nil {
+	if err := cmp.Or(ours.CheckMoodle(m.own.Source.Path, theirs.Moodle), m.checkIDs(class)); err != nil {
 		return err
 	}
 	m.addResults(class, theirs)
@@ -64,13 +62,7 @@ func (m *Merger) Add(class FolderSet) error {
 	m.Run.Moodle = cmp.Or(ours.Moodle, theirs.Moodle)
 	m.Run.Date = max(ours.Date, theirs.Date)
 	m.Run.Gone = manifest.MergeGone(m.Run.Submissions, ours.Gone, theirs.Gone)
-	m.Run.Overrides, m.Run.MergedOverrides = m.addDecisions(class, ours), theirs.Overrides
-	for _, id := range decision.IDs(m.Run.Overrides, theirs.Overrides) {
-		if holder := m.HolderOf(id); holder != m.own.Source && m.Run.Overrides[id].Program != holder.Run.Overrides[id].Program {
-			return refusal.New("run batch there again with the same settings",
-				"%s and %s differ in the program that an override chooses for %q", m.own.Source.Path, holder.Path, id)
-		}
-	}
+	m.addDecisions(class)
 	for _, source := range class {
 		m.Store.Sheets = m.Store.Joined(source.Store.Sheets)
 	}
@@ -89,58 +81,22 @@ func (m *Merger) allStudents() []students.Student {
 	return append(handedIn, list.Missing(m.Run.Roster)...)
 }
 
-// addDecisions merges the decision logs of the folders in class into m.Facts, and returns the merged overrides. The argument
-// ours is m.Run as it was before class was added.
-func (m *Merger) addDecisions(class FolderSet, ours manifest.Manifest) decision.Overrides {
+// addDecisions merges the decision logs of the folders in class into m.Store.
+func (m *Merger) addDecisions(class FolderSet) {
 	present, isNew := m.Store.Rows.WithKeys(m.allStudents()), len(m.Store.Shown) == 0
 	m.Store.UpdateIDs(present, m.own.Stamp)
 	before := m.Store.Clone()
 	for _, source := range class {
 		m.Store.MergeCommands(source.decisions(m.Run.Total), present, m.own.Stamp)
-		if isNew {
-			m.Store.MergeRemovals(source.decisions(m.Run.Total), m.own.Stamp)
-		}
 	}
-	overrides := decision.Overrides{}
-	for _, id := range decision.IDs(ours.Overrides, class[0].Run.Overrides) {
-		source := class.holderOf(id)
-		if written, found := source.Store.Overrides[id]; found {
-			m.InShards[id] = written
-		}
-		merged := m.Store.MergeOverride(id, ours.Overrides[id], source.Run.Overrides[id], ours.MergedOverrides[id],
-			source.decisions(m.Run.Total), m.own.Stamp)
-		overrides[id] = m.Store.KeepOneGrade(id, before.Commands[id], ours.Overrides[id], merged,
-			source.decisions(m.Run.Total), m.own.Stamp)
-	}
-	maps.DeleteFunc(overrides, func(_ string, o decision.Adjustment) bool { return o == decision.Adjustment{} })
 	known := m.Run.Directory(m.Store)
-	for _, id := range decision.IDs(before.Combined(ours.Overrides), m.Store.Combined(overrides)) {
-		was := before.Describe(id, ours.Overrides, "an override", m.Run.Total)
-		now := m.Store.Describe(id, overrides, "an override", m.Run.Total)
+	for _, id := range decision.IDs(before.State, m.Store.State) {
+		was, now := before.Describe(id, m.Run.Total), m.Store.Describe(id, m.Run.Total)
 		if was != now && !isNew {
 			change := cmp.Or(was, "no decision") + " -> " + cmp.Or(now, "no decision")
 			m.Taken = append(m.Taken, known.Person(id, change).Label())
 		}
 	}
-	if len(overrides) == 0 {
-		return nil // not an empty map, to match the manifest of a batch without overrides
-	}
-	return overrides
-}
-
-// checkOverrides refuses folders in which an override has the same number, but of another total. A new folder cannot
-// notice that the total has changed under an override, as batch does in the folder of the last run.
-func (m *Merger) checkOverrides(class FolderSet) error {
-	theirs := class[0].Run
-	for _, id := range decision.IDs(theirs.Overrides) {
-		own, other := m.Run.Overrides[id], theirs.Overrides[id]
-		if other.IsReinterpreted(own, theirs.Total) && theirs.Total != m.Run.Total {
-			const problem = "the override of %q has the same number in %s and %s, but of %s and of %s points"
-			return refusal.New("convert the number, or confirm it with a higher revision, and run batch there again",
-				problem, id, m.own.Source.Path, class.name(), own.OutOf, other.OutOf)
-		}
-	}
-	return nil
 }
 
 // checkIDs refuses folders in which an id stands for another submission. New folders do not know the permanent ids.

@@ -141,30 +141,6 @@ func TestAStudentWhomOnlyTheCopyHasIsNoClashOfIDs(t *testing.T) {
 	}
 }
 
-func TestAnOverrideMustNotKeepItsNumberUnderAnotherTotal(t *testing.T) {
-	const twenty = result.Total(2000)
-	for _, test := range []struct {
-		name        string
-		ourTotal    result.Total
-		theirPoints result.Points
-		isRefused   bool
-	}{
-		{"18 of 100 has become 18 of 20", 0, 1800, true},
-		{"it was converted", 0, 360, false},
-		{"our folder has already moved to 20", twenty, 1800, false},
-	} {
-		ours, theirs := &Source{Run: runOfTwo()}, &Source{Run: runOfTwo()}
-		ours.Run.Total, theirs.Run.Total = test.ourTotal, twenty
-		ours.Run.Overrides = decision.Overrides{"ada": {Points: new(result.Points(1800))}}
-		theirs.Run.Overrides = decision.Overrides{
-			"ada": {Points: &test.theirPoints, OutOf: twenty}, "ben": {Note: "ok"},
-		}
-		if err := Into(Target{Source: ours}).checkOverrides(FolderSet{theirs}); (err != nil) != test.isRefused {
-			t.Errorf("%s: got the error %v", test.name, err)
-		}
-	}
-}
-
 func TestAReportStandsForItsFolder(t *testing.T) {
 	out := t.TempDir()
 	if err := os.WriteFile(filepath.Join(out, folder.CSVFile), nil, 0o644); err != nil {
@@ -181,27 +157,27 @@ func TestAReportStandsForItsFolder(t *testing.T) {
 	}
 }
 
-func TestWhatAMergeSaysOfTheOverridesOfACopy(t *testing.T) {
+func TestWhatAMergeSaysOfTheDecisionsOfACopy(t *testing.T) {
 	type set = decision.Adjustment
 	deduction := set{Deduct: new(result.Points(500))}
 	for _, test := range []struct {
-		name                         string
-		ours, theirs                 set
-		isNew, weAreLater, isRefused bool
-		taken                        int
+		name              string
+		ours, theirs      set
+		isNew, weAreLater bool
+		taken             int
 	}{
 		{name: "both have it", ours: deduction, theirs: deduction},
 		{name: "only the copy has it", theirs: deduction, taken: 1},
 		{name: "our folder is new", theirs: deduction, isNew: true},
 		{name: "only an earlier copy chose a program", theirs: set{Program: "b.c"}, weAreLater: true, taken: 1},
-		{name: "the copy has graded another program than we chose", ours: set{Program: "b.c"}, isRefused: true},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			folderWith := func(override set) *Source {
+			folderWith := func(decided set) *Source {
 				s := gradedFolder(t, runWithAda(students.Version{}, false), "1")
 				s.Store = decision.Store{Shown: map[string]decision.Facts{"ada": {}}}.Clone()
-				if override != (set{}) {
-					s.Run.Overrides = decision.Overrides{"ada": override}
+				if decided != (set{}) {
+					ada := students.Student{ID: "ada"}
+					s.Store.Add(decision.Record{Kind: decision.Commanded, Student: ada, Adjustment: decided})
 				}
 				return s
 			}
@@ -214,7 +190,7 @@ func TestWhatAMergeSaysOfTheOverridesOfACopy(t *testing.T) {
 			}
 			m := Into(Target{Source: ours})
 			err := m.Add(FolderSet{folderWith(test.theirs)})
-			if (err != nil) != test.isRefused || len(m.Taken) != test.taken {
+			if err != nil || len(m.Taken) != test.taken {
 				t.Errorf("got the error %v, and has taken %q", err, m.Taken)
 			}
 		})

@@ -8,7 +8,6 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
-	"reflect"
 	"slices"
 	"strings"
 	"time"
@@ -77,7 +76,7 @@ func (f *Source) decisions(total result.Total) decision.Source {
 	if f.Run.Shard.IsWhole() {
 		return decision.Source{Name: filepath.Base(osfile.AbsPath(f.Path)), Store: f.Store, Total: total}
 	}
-	return decision.Source{Name: "shard " + f.Run.Shard.String(), IsShard: true, Store: f.Store, Total: total}
+	return decision.Source{Name: "shard " + f.Run.Shard.String(), Store: f.Store, Total: total}
 }
 
 // A FolderSet is a set of output folders that together hold one whole class: either all of its shards, or a single
@@ -190,10 +189,6 @@ func checkSameClass(first, shard *Source) error {
 	if shard.Run.Total != first.Run.Total {
 		return refusal.New("run every shard again with the same settings; changed points grade nothing again",
 			"%s is of %s points, and %s of %s", first.Path, first.Run.Total, shard.Path, shard.Run.Total)
-	}
-	if !reflect.DeepEqual(shard.Run.Overrides, first.Run.Overrides) {
-		return refusal.New("run every shard again with the same settings; changed points grade nothing again",
-			"%s and %s have different overrides", first.Path, shard.Path)
 	}
 	return nil
 }

@@ -63,13 +63,6 @@ func TestAnAccentThatIsWrittenSeparatelyStaysInItsWord(t *testing.T) {
 	}
 }
 
-func TestTheIDOfAGroupIsNoNameOfAMember(t *testing.T) {
-	group := Student{ID: "ada", Members: []Member{{ID: "ada"}, {ID: "ben"}}}
-	if group.IsMemberName("ada") || !group.IsMemberName("ben") {
-		t.Error("want ada to name the group, and ben one member")
-	}
-}
-
 func TestAStudentWithoutASubmissionIsNotOfferedTwice(t *testing.T) {
 	for _, test := range []struct {
 		name           string

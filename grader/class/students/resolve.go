@@ -131,9 +131,3 @@ func labels(all []Student) []string {
 	}
 	return texts
 }
-
-// IsMemberName reports whether name refers to one member of the group s, rather than to the group as a whole.
-func (s Student) IsMemberName(name string) bool {
-	members := Student{Members: s.Members, Keys: s.Keys}
-	return len(s.Members) > 1 && name != s.ID && members.hasName(Words(name))
-}

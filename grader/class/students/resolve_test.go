@@ -112,22 +112,3 @@ func TestAListOfNamesMayContainCommas(t *testing.T) {
 		}
 	}
 }
-
-func TestTheNameOfOneMemberIsToldFromThatOfTheGroup(t *testing.T) {
-	alone := Student{ID: "submission_13", Members: []Member{{ID: "90", Name: "Emmy Noether"}}}
-	for _, test := range []struct {
-		rule, name string
-		student    Student
-		want       bool
-	}{
-		{"A member's name refers to one member.", "Hopper, Grace", exampleGroup(), true},
-		{"A member's id refers to one member.", "70", exampleGroup(), true},
-		{"The group's id refers to the group.", "submission_12", exampleGroup(), false},
-		{"The group's name refers to the group.", "Alan Turing, Grace Hopper", exampleGroup(), false},
-		{"The only member of a group is the whole group.", "Emmy Noether", alone, false},
-	} {
-		if got := test.student.IsMemberName(test.name); got != test.want {
-			t.Errorf("%s\nIsMemberName(%q) = %t", test.rule, test.name, got)
-		}
-	}
-}

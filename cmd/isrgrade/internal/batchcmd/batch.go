@@ -63,6 +63,13 @@ func run(c *console.Console, ctx *cli.Context) error {
 	if ctx.Bool("print-config") {
 		return printConfig(c, cfg, memory, ctx.String("output"))
 	}
+	if file := cfg.AsWritten(); file != nil {
+		notes, err := file.CheckOverrides(ctx.String("output"))
+		if err != nil {
+			return err
+		}
+		memory.Notes = append(memory.Notes, notes...)
+	}
 	defer c.DelayExit()() // Ctrl-C waits for this function to return
 	inputs := outfile.Inputs(append(cfg.Files(), memory.RosterFile()))
 	submissions, remove, err := findSubmissions(ctx, folder, append(inputs, ctx.String("output")))
@@ -104,9 +111,6 @@ func grade(c *console.Console, ctx *cli.Context, cfg config.Config, plan class.P
 		slices.Contains(setup.LastFlags(class.Recall(plan.Out)), "track") {
 		err = fmt.Errorf("%w or, if this is the same assignment, give --track %s as before", err, other.Has)
 	}
-	if conflict, ok := errors.AsType[*class.ConflictError](err); ok {
-		err = fmt.Errorf("%s: %w", cfg.Overrides.Where(conflict.Key), err)
-	}
 	if err != nil {
 		return exit.ClassError(err)
 	}
@@ -132,7 +136,7 @@ func grade(c *console.Console, ctx *cli.Context, cfg config.Config, plan class.P
 func batchPlan(
 	c *console.Console, ctx *cli.Context, cfg config.Config, memory *class.Memory, folder string, found class.Listing,
 ) (class.Plan, error) {
-	memory.AssignIDs(found.Submissions) // the overrides may use them
+	memory.AssignIDs(found.Submissions)
 	students, err := matchStudents(cfg, memory, found)
 	if err != nil {
 		return class.Plan{}, usage.Wrap(err)
@@ -176,7 +180,7 @@ func batchPlan(
 	return class.Plan{
 		Site: site, Title: cmp.Or(cfg.Title, filepath.Base(config.Absolute(folder))), Date: time.Now().Format(time.DateOnly),
 		Folder: config.Absolute(found.Folder), Submissions: found.Submissions, Total: settings.Total,
-		Students: students.roster, Roster: students.unmatched, Overrides: students.overrides,
+		Students: students.roster, Roster: students.unmatched,
 		Track: cfg.Track, Tracks: config.FindTrack, Cases: store.Sets, Grading: grading, Warnings: settings.Warnings,
 		Shard: shard, Only: ctx.StringSlice("only"), Regrade: ctx.Bool("regrade"), Jobs: settings.Jobs,
 		// ToolsMemory is the file that caches the versions of compilers and interpreters between runs.

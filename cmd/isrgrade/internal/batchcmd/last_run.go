@@ -14,7 +14,6 @@ import (
 	"isrgrade/cmd/isrgrade/internal/export"
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/grader/class"
-	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/class/pages"
 	"isrgrade/grader/class/students"
@@ -25,7 +24,7 @@ import (
 	"isrgrade/internal/suggest"
 )
 
-// An output folder stores the settings, the roster and the overrides of its last run, which class.Memory
+// An output folder stores the settings and the roster of its last run, which class.Memory
 // reads. This file combines them with the command line, so that a later run need not repeat them.
 
 // settingsNotes returns the notes that batch prints about its settings before it grades.
@@ -198,15 +197,14 @@ func otherEdition(cfg config.Config, last manifest.ConfigFile) string {
 	return cfg.DisagreementWith(&file)
 }
 
-// studentRecords holds the instructor's roster and overrides, matched with the submissions of a class.
+// studentRecords holds the instructor's roster, matched with the submissions of a class.
 type studentRecords struct {
 	roster    *class.Roster        // nil without a roster
 	unmatched *students.RosterGaps // students without a submission, and submissions without a student
-	overrides decision.Overrides   // the instructor's manual changes to grades
 }
 
-// matchStudents matches the submissions with the roster and the overrides. It reuses those of the last run, unless a
-// flag or a new settings file replaces them. The flag --roster "" discards that roster.
+// matchStudents matches the submissions with the roster. It reuses that of the last run, unless a
+// flag or a new settings file replaces it. The flag --roster "" discards that roster.
 func matchStudents(cfg config.Config, memory *class.Memory, found class.Listing) (s studentRecords, err error) {
 	if cfg.Origin("roster") == config.FromLastRun {
 		cfg.Roster = "" // selects the stored copy
@@ -231,15 +229,5 @@ func matchStudents(cfg config.Config, memory *class.Memory, found class.Listing)
 	}
 	// Add the students who typed text into the learning platform instead of uploading files.
 	s.unmatched = class.TellTyped(found.Typed, s.roster, s.unmatched)
-	if cfg.Origin("overrides") == config.FromLastRun {
-		s.overrides, err = memory.KeepOverrides(found.Submissions)
-		if len(s.overrides) > 0 && cfg.AsWritten() == nil {
-			const text = "keeping the overrides of the last run (%d); give --config to change or remove them"
-			memory.Notes = append(memory.Notes, fmt.Sprintf(text, len(s.overrides)))
-		}
-		return s, err
-	}
-	s.overrides, err = memory.ResolveOverrides(cfg.Overrides, found.Submissions, s.roster, s.unmatched)
-	memory.NoteChanges(s.overrides, found.Submissions, cfg.Total())
-	return s, err
+	return s, nil
 }

@@ -149,10 +149,6 @@ func (s *checkSettings) chooseClassCases(ctx *cli.Context) (settings config.Sett
 		return settings, err
 	}
 	s.cases = caseSelection{whole: settings.Suite, seed: settings.Seed, notes: settings.Notes}
-	if len(s.config.Overrides) > 0 {
-		s.cases.notes = append(s.cases.notes,
-			"The overrides in "+s.config.SettingsFile()+" are not applied here: this is the score before any override.")
-	}
 	track, _ := config.FindTrack(s.config.Track)
 	s.cases.suite, err = narrowSuite(ctx, s.config, settings.Suite, &track, settings.Parts)
 	return settings, err

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"maps"
 	"reflect"
-	"slices"
 	"strings"
 
 	"isrgrade/cases"
@@ -46,12 +45,6 @@ func (c Config) normalized() Config {
 		delete(c.Weights, cases.OwnStage)
 	}
 	c.AllowRead = append([]string(nil), c.AllowRead...)
-	c.Overrides = slices.SortedFunc(slices.Values(c.Overrides), byName)
-	for i := range c.Overrides {
-		c.Overrides[i].Where = ""
-		c.Overrides[i].Key = ""
-		c.Overrides[i].Total = 0
-	}
 	return c
 }
 

@@ -47,12 +47,13 @@ type Config struct {
 	OutputPenalty weight `yaml:"output-penalty,omitempty"`
 
 	// Only the batch command uses the following fields.
-	Locate    bool      `yaml:"locate,omitempty"` // whether to search for the faulty line
-	Site      string    `yaml:"site,omitempty"`   // the web site that the pages link to
-	Moodle    string    `yaml:"moodle,omitempty"` // the address of the assignment's page
-	Title     string    `yaml:"title,omitempty"`
-	Roster    string    `yaml:"roster,omitempty"`
-	Overrides Overrides `yaml:"overrides,omitempty"`
+	Locate bool   `yaml:"locate,omitempty"` // whether to search for the faulty line
+	Site   string `yaml:"site,omitempty"`   // the web site that the pages link to
+	Moodle string `yaml:"moodle,omitempty"` // the address of the assignment's page
+	Title  string `yaml:"title,omitempty"`
+	Roster string `yaml:"roster,omitempty"`
+
+	HasOverrides retiredKey `yaml:"overrides,omitempty"` // see [Config.CheckOverrides]
 
 	file     yamlfile.File
 	isPublic bool // whether these are only the settings that students get
@@ -198,7 +199,7 @@ func (c *Config) valueError(key, value string, err error) error {
 // Print writes the configuration in the form that Load reads.
 func (c *Config) Print(w io.Writer) error {
 	written := *c
-	written.Overrides = c.Overrides.in(c.Total())
+	written.HasOverrides = false
 	text, err := yamlfile.Marshal(&written)
 	if err != nil {
 		return fmt.Errorf("print the configuration: %w", err)

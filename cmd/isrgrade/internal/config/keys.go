@@ -72,7 +72,6 @@ func Keys() []Key {
 		{Name: MoodleKey, Traits: Stored},
 		{Name: "title", Flag: "title", Traits: OfClass},
 		{Name: "roster", Flag: "roster", Traits: OfClass},
-		{Name: "overrides", Traits: OfClass | AffectsGrades},
 	}
 }
 

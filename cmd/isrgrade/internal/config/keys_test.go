@@ -16,6 +16,7 @@ func TestEachFieldHasOneKey(t *testing.T) {
 			name := prefix + yamlName(field)
 			switch {
 			case !field.IsExported() || yamlName(field) == "-" || slices.ContainsFunc(Keys(), func(key Key) bool { return key.Name == name }):
+			case field.Type == reflect.TypeFor[retiredKey]():
 			case field.Type.Kind() == reflect.Struct:
 				check(field.Type, name+".")
 			default:
@@ -45,8 +46,8 @@ func TestDifferentKeysNamesEachSettingThatAffectsGrades(t *testing.T) {
 		"output-penalty": {"output-penalty: 100"},
 		"track":          {"track: kafka"}, "dialect": {"dialect: course"},
 		"weights": {"weights: {hidden: 1}"}, "strict, output-penalty": {"strict: true"},
-		"suites.cases": {"suites: {cases: a}", "suites: {cases: a, edition: 2}"},
-		"suites.extra": {"suites: {extra: a}"}, "overrides": {"overrides: {ada: {points: 1}}"},
+		"suites.cases":          {"suites: {cases: a}", "suites: {cases: a, edition: 2}"},
+		"suites.extra":          {"suites: {extra: a}"},
 		"weights, suites.extra": {"suites: {extra: a}\nweights: {own: 5}"},
 		"suites.random":         {"suites: {random: {count: 1}}", "suites: {random: {seed: 2}}"},
 		"suites.hidden": {
@@ -59,6 +60,7 @@ func TestDifferentKeysNamesEachSettingThatAffectsGrades(t *testing.T) {
 		"": {
 			"dialect: handout", "show: none", "jobs: 1", "title: Spring", "suites: {edition: 1}",
 			"output-penalty: 10", "moodle: https://moodle.example.edu/mod/assign/view.php?id=42",
+			"overrides: {ada: {points: 1}}",
 		},
 	} {
 		for _, text := range texts {

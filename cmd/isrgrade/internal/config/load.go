@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"path/filepath"
 	"strconv"
+	"strings"
 
 	"github.com/goccy/go-yaml"
 
@@ -57,7 +58,7 @@ func (c Config) ForTrack(track string) (Config, error) {
 	c.Track = other.Track
 	c.Weights = other.Weights
 	c.Dialect = ""
-	c.Overrides = nil
+	c.HasOverrides = false
 	return c, err
 }
 
@@ -123,8 +124,12 @@ func (c *Config) parse(file yamlfile.File) error {
 	if !dialect.IsName(c.Dialect) { // it is the path of a file that describes a format
 		c.Dialect = c.resolve(c.Dialect)
 	}
-	return c.readClassKeys()
+	// These two are read from their text, without YAML's conversion of values to numbers.
+	c.Title, c.Roster = oneLine(file.Root().Get("title").Text), c.resolve(file.Root().Get("roster").Text)
+	return nil
 }
+
+func oneLine(text string) string { return strings.Join(strings.Fields(text), " ") }
 
 // readSeeds reads the seeds again from their text, because the YAML library rounds a quoted number to a float64.
 func (c *Config) readSeeds() {

@@ -3,148 +3,166 @@ package config
 import (
 	"cmp"
 	"fmt"
-	"regexp"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
 
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
+	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
+	"isrgrade/internal/suggest"
 	"isrgrade/internal/yamlfile"
 )
 
-// Overrides are the instructor's manual changes to grades, in the order of the file.
-type Overrides []class.NamedOverride
+// The key "overrides" changed grades before release 3.0.0, and applies nothing now. This file makes sure that no entry
+// of it is dropped in silence.
 
-// UnmarshalYAML does nothing. Config.readClassKeys reads the overrides instead, because it can see each
-// number exactly as it is written in the file.
-func (*Overrides) UnmarshalYAML(func(any) error) error { return nil }
+// A retiredKey says whether a file has a key that is accepted with any value.
+type retiredKey bool
 
-// MarshalYAML writes one override per line.
-func (o Overrides) MarshalYAML() ([]byte, error) {
-	var text []byte
-	for _, override := range o {
-		text = append(text, override.Line(override.Name, override.Total)+"\n"...)
-	}
-	return text, nil
-}
-
-// in returns the overrides for a file whose assignment has the given total.
-func (o Overrides) in(total result.Total) Overrides {
-	o = slices.Clone(o)
-	for i := range o {
-		o[i].Total = total
-	}
-	return o
-}
-
-// Where returns the file and the line of the override with the given key.
-func (o Overrides) Where(key string) string {
-	if at := slices.IndexFunc(o, func(override class.NamedOverride) bool { return override.Name == key }); at >= 0 {
-		return cmp.Or(o[at].Where, "overrides") // those of the last run have no line
-	}
-	return "overrides"
-}
-
-func byName(a, b class.NamedOverride) int { return cmp.Compare(a.Name, b.Name) }
-
-const maxRevision = 1_000_000
-
-const overrideExample = "{points: 85, note: agreed in office hours}"
-
-// readClassKeys reads the keys title, roster and overrides from their text in the file, without YAML's
-// conversion of values to numbers.
-func (c *Config) readClassKeys() error {
-	root := c.file.Root()
-	c.Title, c.Roster = oneLine(root.Get("title").Text), c.resolve(root.Get("roster").Text)
-	section := root.Get("overrides")
-	if section.Kind != yamlfile.Table && section.Kind != yamlfile.Empty {
-		return usage.Errorf("%s:%d: overrides is not a table; write one student a line, indented and without a dash, as in ada: %s", c.file.Name, section.Line, overrideExample)
-	}
-	c.Overrides = nil
-	for _, entry := range section.Entries() {
-		override, line, err := readOverride(entry, c.Total())
-		if err != nil {
-			return usage.Errorf("%s:%d: the override of %q %w", c.file.Name, line, entry.Key, err)
-		}
-		where := fmt.Sprintf("%s:%d", c.file.Name, entry.Line)
-		named := class.NamedOverride{Name: entry.Key, Where: where, Adjustment: override, Total: c.Total()}
-		c.Overrides = append(c.Overrides, named)
-	}
+// UnmarshalYAML ignores the value.
+func (k *retiredKey) UnmarshalYAML(func(any) error) error {
+	*k = true
 	return nil
 }
 
-// readOverride reads the override of one student. If it fails, line is the number of the line that is
-// wrong.
-func readOverride(entry yamlfile.Value, total result.Total) (override decision.Adjustment, line int, err error) {
+// A writtenOverride is an entry of the key, with the flags of "isrgrade decide" that set its grade and its note.
+type writtenOverride struct {
+	decision.Override
+	flags []string
+}
+
+// CheckOverrides compares the overrides of a settings file with those that the output folder out has recorded. If they
+// are the same, it returns a note that the key can be deleted. Otherwise the error has the commands that replace them.
+func (c Config) CheckOverrides(out string) (notes []string, err error) {
+	if !c.HasOverrides {
+		return nil, nil
+	}
+	written, err := c.readOverrides()
+	if err != nil || len(written) == 0 {
+		return nil, err
+	}
+	store, known, err := class.ReadDecisions(out)
+	if err != nil {
+		return nil, err
+	}
+	where := fmt.Sprintf("%s:%d: overrides", c.file.Name, c.file.Root().Get("overrides").Line)
+	commands := commandsFor(written, store, known, out)
+	if len(commands) == 0 {
+		const text = "%s: %s has these as decisions, so the key can be deleted; that undoes nothing"
+		return []string{fmt.Sprintf(text, where, out)}, nil
+	}
+	const text = "%s: the key no longer applies, and differs from what %s has recorded\n" +
+		"  delete the key, which undoes nothing, and run batch\n" +
+		"  then decide, in the merged folder if you grade in shards:\n    %s\n" +
+		"  or, if another output folder of this assignment has these decisions: %s"
+	return nil, usage.Errorf(text, where, out, strings.Join(commands, "\n    "),
+		suggest.Example("merge FOLDER -o %s", out))
+}
+
+// commandsFor returns the commands that make the decisions of a store follow the written overrides. It returns none if
+// the store has recorded exactly those.
+func commandsFor(written []writtenOverride, store decision.Store, known students.Directory, out string) []string {
+	var commands []string
+	command := func(name string, flags ...string) string {
+		flags = suggest.ShellWords(flags)
+		return attention.Decide{Out: out, IDs: []string{name}, Flags: flags, IsExample: true}.String()
+	}
+	removed := maps.Clone(store.Overrides)
+	for _, override := range written {
+		id := idOf(override.Key, store.Overrides, known)
+		last := store.Overrides[id]
+		delete(removed, id)
+		if override.Equal(last.Adjustment) && override.Revision == last.Revision {
+			continue
+		}
+		flags, isDecided := override.flags, store.Commands[id].Exists()
+		if isDecided && last.ChangesGrade() { // An edited override has replaced the whole of the old one.
+			flags, isDecided = append(flags, "--undo"), false
+		}
+		// A note needs a decision, and --accept cannot be given with a change of the grade.
+		if !override.ChangesGrade() && (override.Reviewed || !isDecided) {
+			flags = append(flags, "--accept")
+		}
+		commands = append(commands, command(override.Key, flags...))
+		if override.ChangesGrade() && override.Reviewed {
+			commands = append(commands, command(override.Key, "--accept"))
+		}
+	}
+	for _, id := range slices.Sorted(maps.Keys(removed)) {
+		// A decision that was changed or undone since is no longer the override's.
+		if now := store.Commands[id]; now.Exists() && now.Adjustment.HasSameParts(removed[id].Adjustment) {
+			commands = slices.Insert(commands, 0, command(id, "--undo"))
+		}
+	}
+	return commands
+}
+
+// idOf returns the id of the student whom an override's key names, or "". A key keeps the meaning that it had when it
+// was recorded, even if the file or the student that it named has gone.
+func idOf(key string, recorded map[string]decision.Override, known students.Directory) string {
+	for _, id := range slices.Sorted(maps.Keys(recorded)) {
+		if cmp.Or(recorded[id].Key, id) == key {
+			return id
+		}
+	}
+	student, _ := known.Resolve(key) // It is for decide to report an unknown name.
+	return student.ID
+}
+
+func (c Config) readOverrides() (all []writtenOverride, err error) {
+	const text = "%s:%d: overrides: the key no longer applies, and this entry cannot be read; delete the key, " +
+		"which undoes nothing, and change grades with isrgrade decide"
+	section := c.file.Root().Get("overrides")
+	if section.Kind != yamlfile.Table && section.Kind != yamlfile.Empty {
+		return nil, usage.Errorf(text, c.file.Name, section.Line)
+	}
+	for _, entry := range section.Entries() {
+		override, isValid := readOverride(entry, c.Total())
+		if !isValid {
+			return nil, usage.Errorf(text, c.file.Name, entry.Line)
+		}
+		all = append(all, override)
+	}
+	return all, nil
+}
+
+// readOverride reads the override of one student, in a file whose assignment has the given total.
+func readOverride(entry yamlfile.Value, total result.Total) (o writtenOverride, isValid bool) {
 	var isPercent bool
 	for _, field := range entry.Entries() {
+		var err error
 		switch field.Key {
 		case "points":
-			override.Points, isPercent, err = parseAmount(field)
+			o.Points, isPercent, err = ParseAmount(field.Text)
 		case "deduct":
-			override.Deduct, isPercent, err = parseAmount(field)
+			o.Deduct, isPercent, err = ParseAmount(field.Text)
 		case "program":
-			override.Program, err = parseText(field)
-		case "reviewed":
-			override.Reviewed = true
-			if !slices.Contains([]string{"true", "yes"}, strings.ToLower(field.Text)) {
-				err = fmt.Errorf("has reviewed %q; write reviewed: true, or remove it", field.Text)
-			}
-		case "revision":
-			if override.Revision, err = strconv.Atoi(field.Text); err != nil || override.Revision < 1 || override.Revision > maxRevision {
-				err = fmt.Errorf("has revision %q; give a whole number from 1 to %d", field.Text, maxRevision)
-			}
+			o.Program = field.Text
 		case "note":
-			override.Note, err = parseText(field)
-			override.Note = oneLine(override.Note)
+			o.Note = oneLine(field.Text)
+		case "reviewed":
+			o.Reviewed = slices.Contains([]string{"true", "yes"}, strings.ToLower(field.Text))
+		case "revision":
+			o.Revision, err = strconv.Atoi(field.Text)
 		default:
-			err = fmt.Errorf("has the unknown key %q; there are points, deduct, program, reviewed, revision and note. Write decimals with a point, and put a note that has a comma in double quotes", field.Key)
+			return o, false
 		}
 		if err != nil {
-			return override, field.Line, err
+			return o, false
+		}
+		if field.Key != "reviewed" && field.Key != "revision" && field.Text != "" {
+			o.flags = append(o.flags, "--"+field.Key, field.Text)
 		}
 	}
-	switch {
-	case override == decision.Adjustment{}:
-		err = fmt.Errorf("has no points, deduct, program, reviewed or note; write it as in %s, or remove the line", overrideExample)
-	case override.Points != nil && override.Deduct != nil:
-		err = fmt.Errorf("has both points and deduct; give points to set the score, or deduct to subtract from it")
-	}
 	if !isPercent {
-		override = override.Of(total)
+		o.Adjustment = o.Of(total)
 	}
-	return override, entry.Line, err
+	isEmpty := o.Override == decision.Override{}
+	o.Key = entry.Key
+	return o, !isEmpty && (o.Points == nil || o.Deduct == nil)
 }
-
-var pointsPattern = regexp.MustCompile(`^\d{1,6}(\.\d{1,2})?$`)
-
-// ParsePoints parses a number of points that the instructor gives in a decision or an override. The text of its error begins
-// with the quoted value, so the caller must put the start of the sentence before it, as in "--points is ".
-func ParsePoints(text string) (*result.Points, error) {
-	if !pointsPattern.MatchString(text) {
-		return nil, fmt.Errorf("%q; give a number from 0 with at most two decimals, as in 12.5", text)
-	}
-	points := new(result.Points)
-	return points, points.UnmarshalJSON([]byte(text))
-}
-
-func parseAmount(field yamlfile.Value) (points *result.Points, isPercent bool, err error) {
-	if points, isPercent, err = ParseAmount(field.Text); err != nil {
-		return nil, false, fmt.Errorf("has %s %w", field.Key, err)
-	}
-	return points, isPercent, nil
-}
-
-// parseText returns the text of the field "program" or "note" of an override. Neither may be a list or a table, and only the
-// note may be empty.
-func parseText(field yamlfile.Value) (string, error) {
-	if strings.TrimSpace(field.Text) == "" && (field.Key == "program" || field.Kind == yamlfile.Table || field.Kind == yamlfile.List) {
-		return "", fmt.Errorf("has no text after %s; give text, in double quotes", field.Key)
-	}
-	return field.Text, nil
-}
-
-func oneLine(text string) string { return strings.Join(strings.Fields(text), " ") }

@@ -3,7 +3,6 @@ package config
 import (
 	"errors"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -29,7 +28,7 @@ func parsed(t *testing.T, text string) *Config {
 // The rows follow the table "Which value applies" in grading.md.
 func TestPrecedence(t *testing.T) {
 	type flags = map[string]any
-	last := LastRun{Settings: parsed(t, "{show: none, limits: {cpu: 7s}}"), Title: "old", Roster: "old.csv", Overrides: Overrides{{}, {}}}
+	last := LastRun{Settings: parsed(t, "{show: none, limits: {cpu: 7s}}"), Title: "old", Roster: "old.csv"}
 	file := parsed(t, "{limits: {cpu: 8s}, title: new, suites: {hidden: {seed: 5}}}")
 	unchanged := last
 	unchanged.HasReadFile = true
@@ -48,7 +47,6 @@ func TestPrecedence(t *testing.T) {
 		{Inputs{Last: last, Flags: timeout}, "show", "none", FromLastRun},
 		{Inputs{Last: last, Flags: flags{"strict": true}}, "limits.cpu", "7s", FromLastRun},
 		{Inputs{Last: unchanged, File: file}, "limits.cpu", "7s", FromLastRun},
-		{Inputs{Last: unchanged, File: file}, "overrides", "2", FromLastRun},
 		{Inputs{Last: LastRun{Settings: file, HasReadFile: true}, File: file}, "roster", "", FromDefault},
 		{
 			Inputs{Last: LastRun{Settings: parsed(t, "show: full"), HasReadFile: true}, File: file}, "show", "hint",
@@ -67,8 +65,6 @@ func TestPrecedence(t *testing.T) {
 		{Inputs{Last: last, File: file}, "title", "new", FromFile},
 		{Inputs{Last: last, File: file}, "roster", "old.csv", FromLastRun},
 		{Inputs{Last: last, Flags: flags{"roster": ""}}, "roster", "", FromFlag},
-		{Inputs{Last: last, Flags: timeout}, "overrides", "2", FromLastRun},
-		{Inputs{Last: last, File: file}, "overrides", "0", FromFile},
 		{Inputs{File: public, Flags: flags{"cases": "mine"}}, "suites.random.count", "0", FromFile},
 		{Inputs{File: public}, "suites.random.count", "3", FromFile},
 	} {
@@ -78,7 +74,7 @@ func TestPrecedence(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		values["title"], values["roster"], values["overrides"] = cfg.Title, cfg.Roster, strconv.Itoa(len(cfg.Overrides))
+		values["title"], values["roster"] = cfg.Title, cfg.Roster
 		if got, origin := values[test.path], cfg.Origin(test.path); got != test.want || origin != test.origin {
 			t.Errorf("%s with %v: got %q from %d, want %q from %d", test.path, test.in.Flags, got, origin, test.want, test.origin)
 		}

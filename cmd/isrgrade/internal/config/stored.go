@@ -21,8 +21,8 @@ import (
 	"isrgrade/reference"
 )
 
-// Stored returns the configuration as "batch" stores it in its output folder. It omits title, roster and
-// overrides, which the folder stores separately, and the settings that a run must not inherit.
+// Stored returns the configuration as "batch" stores it in its output folder. It omits title and
+// roster, which the folder stores separately, and the settings that a run must not inherit.
 func (c Config) Stored() (string, error) {
 	var text bytes.Buffer
 	c = c.Only(Stored)

@@ -2,6 +2,7 @@ package config
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 
 	"isrgrade/grader/class/manifest"
@@ -54,6 +55,18 @@ func (c Config) ChangeOfTotal(earlier *Config, effect string) []string {
 	}
 	const text = `the points change from %s to %s, %s; to undo that, write "%s: %[1]s" in the settings file`
 	return []string{fmt.Sprintf(text, earlier.Total(), c.Total(), effect, manifest.TotalKey)}
+}
+
+var pointsPattern = regexp.MustCompile(`^\d{1,6}(\.\d{1,2})?$`)
+
+// ParsePoints parses a number of points that the instructor gives. The text of its error begins with the quoted value,
+// so the caller must put the start of the sentence before it, as in "--points is ".
+func ParsePoints(text string) (*result.Points, error) {
+	if !pointsPattern.MatchString(text) {
+		return nil, fmt.Errorf("%q; give a number from 0 with at most two decimals, as in 12.5", text)
+	}
+	points := new(result.Points)
+	return points, points.UnmarshalJSON([]byte(text))
 }
 
 // ParseAmount is like [ParsePoints], but also takes a percentage, such as "10%".

@@ -19,14 +19,6 @@ func TestWhichValuesAreRefused(t *testing.T) {
 		"weights: {own: 1000001}": "the weight is",
 		"weights: {own: much}":    "the weight is",
 
-		"overrides: {ada: {revision: 1}}":             "",
-		"overrides: {ada: {revision: 0}}":             "has revision",
-		"overrides: {ada: {revision: 99999999}}":      "has revision",
-		"overrides: {ada: {points: 1, note: ''}}":     "",
-		"overrides: {ada: {points: 1, program: ''}}":  "has no text",
-		"overrides: {ada: {points: 1, note: [a]}}":    "has no text",
-		"overrides: {ada: {points: 1, note: {a: b}}}": "has no text",
-
 		"suites: {hidden: {seed: 7, vary: true}}":           "",
 		"suites: {hidden: {vary: true}}":                    "no seed to vary",
 		"suites: {hidden: {seed: 7, vary: true, count: 3}}": "remove count",

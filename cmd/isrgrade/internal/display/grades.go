@@ -196,9 +196,6 @@ func warnOfTwoDeductions(out io.Writer, d planreport.Difference, book class.Grad
 }
 
 func howToRemoveDeduction(book class.Grades, id string) string {
-	if book.HasOverride(id) {
-		return "delete it from the overrides in your settings file, and " + book.BatchAdvice()
-	}
 	return attention.DecideCommand(book.Folder(), "--deduct 0", id)
 }
 
@@ -223,9 +220,6 @@ func writeAccepted(out io.Writer, all []planreport.Difference, book class.Grades
 }
 
 func howToSetPoints(book class.Grades, id string, points result.Points) string {
-	if book.HasOverride(id) {
-		return fmt.Sprintf("make the override in your settings file {points: %s}, and %s", points, book.BatchAdvice())
-	}
 	flags := "--points " + book.PointsArgument(points)
 	if points > book.Results[0].MaxScore {
 		flags += " --bonus"

@@ -85,7 +85,7 @@ func ClassError(err error) error {
 		return usage.Errorf("%w%s", err, usage.DidYouMean(textfmt.Visible(reference.Nearest(unknown.ID, unknown.Known))))
 	case isUnknown, is[*refusal.Error](err), is[*folder.BusyError](err),
 		is[*folder.OutputError](err), is[*manifest.OtherTrackError](err),
-		is[*class.ConflictError](err), is[*folder.NewerError](err), is[*class.OtherExerciseError](err):
+		is[*folder.NewerError](err), is[*class.OtherExerciseError](err):
 		return usage.Wrap(err)
 	default:
 		return err

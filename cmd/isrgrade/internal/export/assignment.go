@@ -51,9 +51,6 @@ func NewAssignment(ctx context.Context, cfg config.Config) (Assignment, error) {
 	settings, err := cfg.Settings(ctx)
 	a := Assignment{Notes: settings.Notes, config: cfg.Only(config.Exported), settings: settings, hiddenDir: cfg.Suites.Hidden.Dir}
 	a.Inputs = cfg.Files()
-	if len(cfg.Overrides) > 0 {
-		a.Notes = append(a.Notes, "the overrides are left out of the export; only batch applies them.")
-	}
 	return a, err
 }
 

@@ -49,7 +49,7 @@ func LastFlags(memory *class.Memory) []string {
 
 // readLastRun returns what the output folder out remembers, for a command with the given file and flags.
 func readLastRun(out string, memory *class.Memory, in config.Inputs) (config.LastRun, error) {
-	last := config.LastRun{Title: memory.Title(), Roster: memory.RosterFile(), Overrides: memory.Overrides()}
+	last := config.LastRun{Title: memory.Title(), Roster: memory.RosterFile()}
 	if memory.Settings() == nil {
 		return last, nil
 	}

@@ -18,6 +18,9 @@ func CheckSettingsApplied(out string) error {
 	if err != nil {
 		return err
 	}
+	if _, err := e.written.CheckOverrides(out); err != nil {
+		return err
+	}
 	if len(e.keys) > 0 {
 		const text = `%s has settings that the scores in %s do not have yet (%s); ` +
 			`to apply them, %s; to keep the scores, run batch with --config ""`
@@ -49,6 +52,7 @@ func CheckTotalApplied(out string) error {
 // edits holds what has happened to the settings of an output folder since its last batch.
 type edits struct {
 	file              manifest.ConfigFile // the assignment's settings file, where it is now
+	written           config.Config       // the settings in that file if it has changed, and otherwise the zero value
 	keys              []config.Key        // see editedKeys
 	stored, relocated config.Config       // the settings of that batch, with their old paths and their present ones
 	isOld             bool                // the folder is of a release that stored too little to compare the cases
@@ -71,25 +75,24 @@ func findEdits(out string) (edits, error) {
 	if !isOld && (hasDefaults || read.IsGone) && near != "" && !slices.Contains(flags, "config") {
 		read = config.Recheck(manifest.ConfigFile{Path: near, Digest: read.Digest})
 	}
-	last.Overrides = memory.Overrides()
-	keys, err := editedKeys(read, last, flags)
-	return edits{file: read, keys: keys, stored: stored, relocated: last, isOld: isOld}, err
+	e := edits{file: read, stored: stored, relocated: last, isOld: isOld}
+	if !read.Changed {
+		return e, nil
+	}
+	e.written, err = config.Load(read.Path, "")
+	if err == nil && slices.Contains(flags, "track") {
+		e.written, err = e.written.ForTrack(last.Track)
+	}
+	if err == nil && !e.written.IsEmpty() {
+		e.keys = editedKeys(last, e.written, flags)
+	}
+	return e, err
 }
 
 // editedKeys returns the keys on which a score depends, and that a file now sets differently from a run with the
 // named flags.
-func editedKeys(read manifest.ConfigFile, last config.Config, flags []string) ([]config.Key, error) {
-	if !read.Changed {
-		return nil, nil
-	}
-	file, err := config.Load(read.Path, "")
-	if err == nil && slices.Contains(flags, "track") {
-		file, err = file.ForTrack(last.Track)
-	}
-	if err != nil || file.IsEmpty() {
-		return nil, err
-	}
+func editedKeys(last, file config.Config, flags []string) []config.Key {
 	return slices.DeleteFunc(config.DifferentKeys(last, file, config.AffectsGrades), func(key config.Key) bool {
 		return slices.Contains(flags, key.Flag)
-	}), nil
+	})
 }
