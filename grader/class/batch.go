@@ -174,6 +174,9 @@ func (b *batch) grade(ctx context.Context) error {
 			return err
 		}
 	}
+	if err := b.checkAssignment(jobs); err != nil {
+		return err
+	}
 	before, err := b.checkpoint()
 	if err != nil {
 		return err

@@ -34,6 +34,10 @@ func RememberRefusal(out string, refusal Refusal, tracks report.Tracks) (Report,
 	isKnown := slices.ContainsFunc(book.store.Refused, func(w decision.Work) bool { return w.Folder == folder })
 	isOther := errors.As(refusal.Err, new(*OtherExerciseError)) ||
 		errors.As(refusal.Err, new(*manifest.OtherTrackError))
+	// Without a new seed, the work may as well be resubmissions, whose authors must be held.
+	if other, ok := errors.AsType[*OtherAssignmentError](refusal.Err); ok {
+		isOther = other.HasOtherSeed
+	}
 	// The work of another exercise matters only where it would otherwise hold somebody.
 	if seen == nil || isOther && !isKnown && folder != book.run.Folder {
 		return Report{}, nil

@@ -40,7 +40,7 @@ type Plan struct {
 
 	Shard   manifest.Shard // the part of the class that this machine grades
 	Only    []string       // the submissions to grade, by id or unique name; empty means all
-	Regrade bool           // also grade submissions whose stored result is up to date
+	Regrade bool           // also grade those whose result is up to date; see also [OtherAssignmentError]
 	Jobs    int            // the number of submissions to grade concurrently
 	// Students is the roster, which is stored in the output folder; nil for none.
 	Students *Roster
@@ -154,7 +154,7 @@ func (e *InterruptedError) Unwrap() error { return e.Err }
 
 // Run grades the submissions that have no current result, and writes the reports. Errors are
 // *InterruptedError, *refusal.Error, *BusyError, *OutputError, *UnknownIDError, *OtherTrackError,
-// *OtherExerciseError, *NewerError, *ReportsError, or internal.
+// *OtherExerciseError, *OtherAssignmentError, *NewerError, *ReportsError, or internal.
 // An error that affects only one submission is in its result.
 func Run(ctx context.Context, plan Plan) (done Report, err error) {
 	if err := pages.CheckFeedback(plan.Feedback, toStored(plan.Submissions), plan.Folder); err != nil {

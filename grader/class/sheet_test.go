@@ -52,6 +52,10 @@ func (m *platformModel) batch(r *rapid.T, only ...string) {
 	plan := m.plan(r)
 	plan.Only = only
 	done, err := Run(r.Context(), plan)
+	if errors.As(err, new(*OtherAssignmentError)) { // Everybody has handed in again, and the instructor says so.
+		plan.Regrade = true
+		done, err = Run(r.Context(), plan)
+	}
 	if err != nil {
 		r.Fatal(err)
 	}

@@ -110,7 +110,26 @@ func (m *termModel) batch(sheet, files snapshot, overLast bool) {
 	plan.Students = roster
 	plan.Roster = roster.Join(found.Submissions)
 	_, err = Run(m.Context(), plan)
+	if errors.As(err, new(*OtherAssignmentError)) { // Everybody has handed in again, and the instructor says so.
+		plan.Regrade = true
+		_, err = Run(m.Context(), plan)
+	}
 	m.must(err)
+}
+
+// nextAssignment gives batch new work of every student, after grades were written. The folder must not change.
+func (m *termModel) nextAssignment() {
+	for _, id := range enrolled {
+		m.handIn(id)
+	}
+	m.download(m.fresh(), false)
+	state := func() string {
+		return m.class.file("results.csv") + m.class.file("state/facts.json") + m.class.file("state/journal.jsonl")
+	}
+	before := state()
+	if _, err := m.class.tryRun(m.Context()); !errors.As(err, new(*OtherAssignmentError)) || state() != before {
+		m.Fatalf("the next assignment ends with %v, or has changed the output folder", err)
+	}
 }
 
 func (m *termModel) open() *moodleTerm {
@@ -268,6 +287,7 @@ func TestSampledFreshDownloadsNeedNoDecision(t *testing.T) {
 		if unseen := m.open().book.unseen; unseen != nil {
 			m.Errorf("after a batch, this work is unseen: %+v", unseen)
 		}
+		m.nextAssignment()
 	})
 }
 

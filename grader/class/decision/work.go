@@ -23,7 +23,8 @@ type Work struct {
 	IDs []string `json:"ids,omitempty"`
 	// IsWithClass is set if Folder also has the rest of the class, so that batch can grade it as it is.
 	IsWithClass bool `json:"with_class,omitempty"`
-	// IsOtherExercise is set if batch has refused it as the work of another exercise. It then holds nobody.
+	// IsOtherExercise is set if batch has refused it as the work of another exercise or assignment. It then holds
+	// nobody.
 	IsOtherExercise bool `json:"other_exercise,omitempty"`
 	// IsPassedOver is set once a later batch has graded the class without it. It then concerns only the students whom
 	// it names. Otherwise one batch on a wrong folder would prevent all zeros for good.

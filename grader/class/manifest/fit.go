@@ -52,7 +52,7 @@ func (m Manifest) CheckClass(
 	if count > 0 && !anyPresent && !(isFromMoodle && m.Moodle != "") {
 		const remedy = "to add late work, put it with the other submissions or download them all again, " +
 			"and run batch on the whole class with this output folder; " +
-			"another output folder is only for another class, since everybody else would be missing there"
+			"another output folder is only for another class or assignment, since everybody else would be missing there"
 		return nil, refusal.New(remedy, "%s holds the results of %d submissions from %s, and none of them is in %s",
 			out, count, cmp.Or(m.Folder, "another folder"), in)
 	}

@@ -107,6 +107,9 @@ func grade(c *console.Console, ctx *cli.Context, cfg config.Config, plan class.P
 	if other, ok := errors.AsType[*class.OtherExerciseError](err); ok {
 		return askWhichExercise(ctx, cfg, other)
 	}
+	if other, ok := errors.AsType[*class.OtherAssignmentError](err); ok {
+		return askWhichAssignment(ctx, other)
+	}
 	if other, ok := errors.AsType[*manifest.OtherTrackError](err); ok && !ctx.IsSet("track") &&
 		slices.Contains(setup.LastFlags(class.Recall(plan.Out)), "track") {
 		err = fmt.Errorf("%w or, if this is the same assignment, give --track %s as before", err, other.Has)
