@@ -53,12 +53,9 @@ func (b Grades) HowToEnd(hold attention.Hold) []attention.Choice {
 	choices := hold.Choices(b.out)
 	var batch attention.Choice
 	switch {
-	case hold.Folder() != "":
+	case hold.Folder() != "" || hold.AwaitsDownload() && b.run.IsFromMoodle:
 		batch.Text = "to grade it:"
 		batch.Command = suggest.Command("batch %s", b.batchArgs(hold.Folder()))
-	case hold.AwaitsDownload() && b.run.IsFromMoodle:
-		batch.Text = "to grade it:"
-		batch.Command = suggest.Command("batch -o %s", b.out)
 	case hold.AwaitsDownload() && b.out != "" && b.run.Folder != "":
 		download := shortPath(b.run.Folder)
 		batch.Text = "to grade it, save the new download in place of " + download + ", and run:"
@@ -69,9 +66,10 @@ func (b Grades) HowToEnd(hold attention.Hold) []attention.Choice {
 	return slices.Insert(choices, 0, textfmt.MapStrings(batch, textfmt.Visible))
 }
 
-// batchArgs returns the arguments with which batch grades the given submissions into the output folder.
+// batchArgs returns the arguments with which batch grades the given submissions into the output folder. For
+// "" and for the folder's own mirror, it reads Moodle.
 func (b Grades) batchArgs(submissions string) (args []string) {
-	if osfile.SameFile(submissions, MirrorOf(b.out)) {
+	if submissions == "" || osfile.SameFile(submissions, MirrorOf(b.out)) {
 		return []string{"-o", b.out}
 	}
 	if b.newerRoster != "" {

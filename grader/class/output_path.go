@@ -21,6 +21,9 @@ func placeError(out, what string) error {
 // CheckPlace returns a *refusal.Error if using out as the output folder would mix the reports with the
 // submissions in dir.
 func (c Listing) CheckPlace(dir, out string) error {
+	if c.Mirror != nil && osfile.SameFile(dir, MirrorOf(out)) {
+		return nil
+	}
 	path := osfile.RealPath(out)
 	if path == osfile.RealPath(dir) || path == osfile.RealPath(c.Folder) {
 		return placeError(out, "is the folder of the submissions")

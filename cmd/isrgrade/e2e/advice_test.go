@@ -93,6 +93,7 @@ func (f *follower) follow(ts *testscript.TestScript, s suggest.Suggestion, log, 
 	command.Env = []string{
 		"PATH=" + ts.Getenv("PATH"), "HOME=" + ts.Getenv("HOME"), "XDG_CACHE_HOME=" + filepath.Join(copied, "cache"),
 		config.LocateTimeVariable + "=1ms", suggestionsVariable + "=" + log,
+		"MOODLE_TOKEN=" + ts.Getenv("MOODLE_TOKEN"), "XDG_CONFIG_HOME=" + filepath.Join(copied, "config"),
 	}
 	output, _ := command.CombinedOutput()
 	isRepeated := slices.Contains(printedSuggestions(ts, log, string(output)), s)

@@ -34,16 +34,18 @@ import (
 func New(c *console.Console) *cli.Command {
 	return &cli.Command{
 		Name:      "batch",
-		Usage:     "grade a class: every submission in a folder",
-		ArgsUsage: "DIR",
+		Usage:     "grade a class: every submission in a folder, or on Moodle",
+		ArgsUsage: "[DIR]",
 		Description: "DIR is the download from your learning platform, as a folder or a .zip file. Each file, folder or archive " +
 			"in it is one submission. The layouts of Canvas, Moodle, Blackboard, Brightspace, Sakai, " +
 			"Gradescope, GitHub Classroom and Classroom 50 are recognized. " +
+			"Without DIR, batch downloads what is new from the Moodle assignment that the key moodle names. " +
 			"If a run is interrupted, run the same command again to continue. A run keeps the settings and flags " +
 			"of the last one, until you edit grading.yaml or give --config. Without that file, a first run adds the " +
 			"hidden cases of isrgrade init, unless a flag chooses the cases or --config is \"\".\n\n" +
 			"Example: isrgrade batch submissions -o graded\n" +
-			"         isrgrade batch --roster class.csv submissions -o graded\n\n" +
+			"         isrgrade batch --roster class.csv submissions -o graded\n" +
+			"         isrgrade batch -o graded\n\n" +
 			"Exit status: 0 if every submission passed, 1 if some failed, 2 for wrong usage, 3 if the " +
 			"grader itself failed on some submissions (the others are still graded).",
 		Flags:  batchFlags(),
@@ -69,6 +71,11 @@ func run(c *console.Console, ctx *cli.Context) error {
 			return err
 		}
 		memory.Notes = append(memory.Notes, notes...)
+	}
+	if readsMoodle(ctx, cfg) {
+		if err := updateMirror(c, ctx, cfg, memory); err != nil {
+			return err
+		}
 	}
 	defer c.DelayExit()() // Ctrl-C waits for this function to return
 	inputs := outfile.Inputs(append(cfg.Files(), memory.RosterFile()))
@@ -181,7 +188,8 @@ func batchPlan(
 	c.PrintNotes(slices.Concat(notes, memory.Notes, store.Notes, settings.Notes, cfg.EditionNotes(),
 		cfg.HiddenAdvice()))
 	return class.Plan{
-		Site: site, Title: cmp.Or(cfg.Title, filepath.Base(config.Absolute(folder))), Date: time.Now().Format(time.DateOnly),
+		Site: site, Title: cmp.Or(cfg.Title, defaultTitle(folder, found)), Mirror: found.Mirror,
+		Date:   time.Now().Format(time.DateOnly),
 		Folder: config.Absolute(found.Folder), Submissions: found.Submissions, Total: settings.Total,
 		Students: students.roster, Roster: students.unmatched,
 		Track: cfg.Track, Tracks: config.FindTrack, Cases: store.Sets, Grading: grading, Warnings: settings.Warnings,
@@ -193,6 +201,13 @@ func batchPlan(
 		LastingShow: result.Show(strings.ToLower(cfg.Lasting().Show)),
 		ChangesRuns: func() bool { return changesRuns(ctx, cfg, memory, found.Submissions, grading) },
 	}, nil
+}
+
+func defaultTitle(folder string, found class.Listing) string {
+	if found.Mirror != nil {
+		return found.Mirror.Title
+	}
+	return filepath.Base(config.Absolute(folder))
 }
 
 // findSubmissions finds the submissions in a folder or an archive. The argument except lists the
@@ -212,6 +227,8 @@ func checkNotEmpty(folder string, found class.Listing) error {
 	switch {
 	case len(found.Submissions) > 0:
 		return nil
+	case found.Mirror != nil:
+		return usage.Errorf("nobody has handed in a file for %q on Moodle, so there is nothing to grade", found.Mirror.Title)
 	case len(found.Typed) > 0: // the students typed text into the platform instead of uploading files
 		// The message gives the first of these students as an example, under the label that the reports would use.
 		example := class.TellTyped(found.Typed[:1], nil, nil).Missing[0].Label()

@@ -209,11 +209,18 @@ func matchStudents(cfg config.Config, memory *class.Memory, found class.Listing)
 	if cfg.Origin("roster") == config.FromLastRun {
 		cfg.Roster = "" // selects the stored copy
 	}
-	if cfg.Roster != "" || cfg.Origin("roster") != config.FromFlag {
+	if found.Mirror != nil {
+		if s.roster, s.unmatched, err = mirrorRoster(cfg, memory, found); err != nil {
+			return s, err
+		}
+	} else if cfg.Roster != "" || cfg.Origin("roster") != config.FromFlag {
 		if s.roster, err = memory.Roster(cfg.Roster); err != nil {
 			if cfg.Origin("roster") == config.FromFile {
 				err = fmt.Errorf("%s: %w", cfg.Where("roster"), err)
 			}
+			return s, err
+		}
+		if err := memory.LinkDownload(found, s.roster); err != nil {
 			return s, err
 		}
 		if s.roster != nil {
@@ -226,6 +233,8 @@ func matchStudents(cfg config.Config, memory *class.Memory, found class.Listing)
 			// those.
 			s.unmatched = memory.RestoreNames(found.Submissions)
 		}
+	} else if err := memory.LinkDownload(found, nil); err != nil {
+		return s, err
 	}
 	// Add the students who typed text into the learning platform instead of uploading files.
 	s.unmatched = class.TellTyped(found.Typed, s.roster, s.unmatched)

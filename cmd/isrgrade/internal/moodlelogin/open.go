@@ -108,6 +108,7 @@ func Explain(err error) error {
 			"and use grades fill for the worksheet",
 		moodle.ErrLogin:             "run the command again to retry",
 		moodle.ErrToken:             "run the command again to log in",
+		moodle.ErrNoStudents:        "check who is enrolled, and that this account is in the groups that it grades",
 		moodle.ErrNoRights:          "use an account that teaches the course",
 		moodle.ErrUnknownAssignment: "copy the address of the assignment's page from the browser",
 		moodle.ErrOtherSite:         "copy the address of the assignment's page from the browser",

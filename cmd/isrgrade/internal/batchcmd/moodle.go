@@ -1,0 +1,76 @@
+package batchcmd
+
+import (
+	"errors"
+	"fmt"
+
+	"github.com/urfave/cli/v2"
+
+	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/console"
+	"isrgrade/cmd/isrgrade/internal/display"
+	"isrgrade/cmd/isrgrade/internal/exit"
+	"isrgrade/cmd/isrgrade/internal/moodlelogin"
+	"isrgrade/cmd/isrgrade/internal/outfile"
+	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/grader/class"
+	"isrgrade/grader/class/mirror"
+	"isrgrade/grader/class/moodle"
+	"isrgrade/grader/class/students"
+	"isrgrade/internal/suggest"
+)
+
+// readsMoodle reports whether the submissions come from Moodle, because the settings name an assignment there, and the
+// command line names no folder.
+func readsMoodle(ctx *cli.Context, cfg config.Config) bool {
+	return ctx.NArg() == 0 && cfg.Moodle != ""
+}
+
+// mirrorFolder takes the place of submissionsFolder for a run that reads Moodle.
+func mirrorFolder(ctx *cli.Context) (string, error) {
+	if ctx.String("output") == "" {
+		return "", usage.Errorf("no output folder given; add -o, as in: %s", suggest.Example("batch -o graded"))
+	}
+	return class.MirrorOf(ctx.String("output")), nil
+}
+
+// updateMirror logs in, and downloads what is new. It first makes the checks that need no submissions.
+func updateMirror(c *console.Console, ctx *cli.Context, cfg config.Config, memory *class.Memory) error {
+	out := ctx.String("output")
+	address, _ := moodle.ParseAddress(cfg.Moodle) // an error is for the login to report
+	if err := memory.CheckMoodle(address.String()); err != nil && address.Site != "" {
+		return usage.Wrap(err)
+	}
+	if err := outfile.Inputs(cfg.Files()).CheckFolder(out); err != nil {
+		return err
+	}
+	shard, err := selectShard(c, ctx, cfg)
+	if err != nil {
+		return err
+	}
+	if !shard.IsWhole() {
+		const text = "all shards must grade the same submissions, so give them a folder; batch without shards " +
+			"downloads the class into %s, also if --only lets it grade just one student"
+		return usage.Errorf(text, class.MirrorOf("OUT"))
+	}
+	session, err := moodlelogin.Open(ctx.Context, c, moodlelogin.TargetOf(cfg))
+	if err != nil {
+		return err
+	}
+	progress := display.NewBatchProgress(c.Stderr)
+	defer progress.Finish()
+	from := mirror.Source{Client: session.Client, Address: session.Address, Progress: progress.Downloaded}
+	err = moodlelogin.Explain(exit.ClassError(class.UpdateMirror(ctx.Context, out, from)))
+	if errors.As(err, new(moodle.Error)) && !errors.As(err, new(usage.Error)) {
+		return fmt.Errorf("%w; no result has changed, and the same command goes on from here", err)
+	}
+	return err
+}
+
+// mirrorRoster returns the students as Moodle lists them, which takes the place of any other roster.
+func mirrorRoster(cfg config.Config, memory *class.Memory, found class.Listing) (*class.Roster, *students.RosterGaps, error) {
+	if cfg.Roster != "" {
+		memory.Notes = append(memory.Notes, "the students come from Moodle, so the roster "+cfg.Roster+" is not read")
+	}
+	return found.MirrorRoster()
+}
