@@ -17,3 +17,16 @@ func AppendNew[T comparable](list []T, values ...T) []T {
 	}
 	return list
 }
+
+// Unique returns the first occurrence of each value, in order, or nil for no values. Unlike repeated calls of
+// [AppendNew], it takes linear time.
+func Unique[T comparable](all []T) (unique []T) {
+	seen := make(map[T]bool, len(all))
+	for _, value := range all {
+		if !seen[value] {
+			seen[value] = true
+			unique = append(unique, value)
+		}
+	}
+	return unique
+}

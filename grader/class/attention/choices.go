@@ -45,10 +45,10 @@ func DecideCommand(out, flags string, ids ...string) string {
 func (c Concern) idsWhere(matches func(AttentionEntry) bool) (ids []string) {
 	for _, e := range c.Entries {
 		if matches(e) {
-			ids = lists.AppendNew(ids, e.ID)
+			ids = append(ids, e.ID)
 		}
 	}
-	return ids
+	return lists.Unique(ids)
 }
 
 // A Choice is one line about a way to answer the entries of a concern: its effect in words, its command, or both.
@@ -99,19 +99,20 @@ func (c Concern) countChoices(out string) (all []Choice) {
 	for _, e := range c.Entries {
 		if e.IsOneOfSeveral && e.Score != "" {
 			text := fmt.Sprintf("to count only %s, with a score of %s:", textfmt.Visible(e.ID), e.Score)
-			all = lists.AppendNew(all, Choice{text, DecideCommand(out, "--accept", e.ID)})
+			all = append(all, Choice{text, DecideCommand(out, "--accept", e.ID)})
 		}
 	}
-	return all
+	return lists.Unique(all)
 }
 
 // acceptChoices says how to accept the entries. Students whose work is hidden by points are not named beside others,
 // so that accepting those does not also keep a zero.
 func (c Concern) acceptChoices(out string) []Choice {
-	several := c.idsWhere(func(e AttentionEntry) bool { return e.IsOneOfSeveral })
-	c.Entries = slices.DeleteFunc(slices.Clone(c.Entries), func(e AttentionEntry) bool {
-		return slices.Contains(several, e.ID)
-	})
+	isOneOfSeveral := map[string]bool{}
+	for _, e := range c.Entries {
+		isOneOfSeveral[e.ID] = isOneOfSeveral[e.ID] || e.IsOneOfSeveral
+	}
+	c.Entries = lists.Filter(c.Entries, func(e AttentionEntry) bool { return !isOneOfSeveral[e.ID] })
 	hiding := c.idsWhere(func(e AttentionEntry) bool { return e.HidesWork })
 	lead := ""
 	if hiding != nil && c.idsWhere(func(e AttentionEntry) bool { return !e.HidesWork && !e.Stays }) != nil {
@@ -143,10 +144,11 @@ func (c Concern) effectOfAccepting() string {
 	var scores, byStudent []string
 	for _, e := range c.Entries {
 		if !e.Stays {
-			scores = lists.AppendNew(scores, e.Score)
-			byStudent = lists.AppendNew(byStudent, cmp.Or(e.Score, "none")+" for "+e.ID)
+			scores = append(scores, e.Score)
+			byStudent = append(byStudent, cmp.Or(e.Score, "none")+" for "+e.ID)
 		}
 	}
+	scores, byStudent = lists.Unique(scores), lists.Unique(byStudent)
 	switch {
 	case c.Entries[0].Kind == mayBeStudents:
 		return "or, to leave it unmatched:"
