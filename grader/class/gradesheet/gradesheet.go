@@ -18,7 +18,7 @@ import (
 type List struct {
 	Separator string // between the cells of a CSV file
 	Header    table.Row
-	Rows      []table.Row // all rows below the header
+	Rows      []table.Row // all rows below the header, except the rows of sums at the end
 	Students  []Student   // the rows that have an id
 	Worksheet Worksheet   // the indices of the columns that only Moodle's grading worksheet has
 	columns   columns

@@ -91,7 +91,9 @@ func (l *List) findWorksheet() {
 // participantRows returns the students' rows if each starts with an id like "Participant 501", and
 // otherwise nil.
 func (l *List) participantRows() []table.Row {
-	rows := slices.DeleteFunc(slices.Clone(l.Rows), func(row table.Row) bool { return row.Text(0) == "" || row.Text(0) == l.Header.Text(0) })
+	rows := slices.DeleteFunc(slices.Clone(l.rowsWithoutSums()), func(row table.Row) bool {
+		return row.Text(0) == "" || row.Text(0) == l.Header.Text(0)
+	})
 	if slices.ContainsFunc(rows, func(row table.Row) bool {
 		word := participantWord(row.Text(0))
 		return word == "" || word != participantWord(rows[0].Text(0))
