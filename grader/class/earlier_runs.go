@@ -82,7 +82,7 @@ func (s *session) warnOfLostProgram(submission Submission, r *assessment.Assessm
 
 // lostProgramDoubt says that an earlier attempt has earned some points of 100.
 func lostProgramDoubt(earned result.Points, u unit) result.Doubt {
-	points := u.total.Of(earned)
+	points := result.ScaleScore(earned, result.Hundred, u.total.Max(), 0)
 	problem := fmt.Sprintf("an earlier attempt, which this download lacks, had a program with %s points", points)
 	return result.NewDoubt(result.DoubtAttempt, problem, "to count it, decide with --points "+u.argument(points))
 }

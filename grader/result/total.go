@@ -42,8 +42,8 @@ func (t *Total) UnmarshalJSON(text []byte) error {
 	return err
 }
 
-// Scale converts a score from one maximum to another, and rounds it to the nearest hundredth. If either maximum is 0,
-// which means unknown, it returns the score unchanged.
+// Scale converts points from one maximum to another, and rounds them to the nearest hundredth. If either maximum is 0,
+// which means unknown, it returns them unchanged. A student's score needs [ScaleScore] instead.
 func Scale(score, from, to Points) Points {
 	if from == 0 || to == 0 {
 		return score
@@ -58,23 +58,27 @@ func SameShare(a, maxA, b, maxB Points) bool {
 	return 2*max(gap, -gap) < maxA+maxB
 }
 
-// In converts a result of 100 points to a total. The score is rounded once, as a whole. The stages' maxima add up to
-// the result's, their points to the cases' score, and the cases to their stage.
+// In converts a result of 100 points to a total. The score is rounded once, as a whole, but neither it nor a stage is
+// rounded up to all points. The stages' maxima add up to the result's, their points to the cases' score, and the cases
+// to their stage.
 func (r Result) In(total Total) Result {
 	if total == 0 {
 		return r
 	}
-	if r.ScoreIfFixed != nil {
-		r.ConvertedStagesIfFixed = total.stages(r.StagesIfFixed(), r.countVisibleStages())
+	exact := r
+	if exact.ScoreIfFixed != nil {
+		r.ConvertedStagesIfFixed = total.stages(exact.StagesIfFixed(), exact.countVisibleStages())
 	}
-	stages := total.stages(r.Stages, r.countVisibleStages())
-	r.Cases = slices.Clone(r.Cases)
-	for i, stage := range stages {
-		divideAmongCases(r.Cases, r.Stages[i], stage)
-	}
-	r.Stages = stages
+	r.Stages = total.stages(exact.Stages, exact.countVisibleStages())
 	r.Score, r.MaxScore = total.Of(r.Score), total.Of(r.MaxScore)
 	r.ScoreIfFixed, r.VisibleScoreIfFixed = total.ofOptional(r.ScoreIfFixed), total.ofOptional(r.VisibleScoreIfFixed)
+	if !exact.mayRoundUpToAll() {
+		r.withholdUnearned(exact)
+	}
+	r.Cases = slices.Clone(r.Cases)
+	for i, stage := range r.Stages {
+		divideAmongCases(r.Cases, exact.Stages[i], stage)
+	}
 	r.Mistakes = slices.Clone(r.Mistakes)
 	for i, claim := range r.Mistakes {
 		r.Mistakes[i].Costs = total.Of(claim.Costs)

@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"isrgrade/internal/lists"
 )
 
 // drawResult returns a result of 100 points. Its last stage is hidden, and some stages are passed or failed as a whole.
@@ -45,7 +47,10 @@ func TestAConvertedResultAddsUp(t *testing.T) {
 		exact, total := drawResult(t), drawTotal(t)
 		r := exact.In(total)
 		want := Points(math.Floor(float64(exact.Score)*float64(total)/10000 + 0.5))
-		if r.Score != want || r.ScoreOfCases() != want || r.MaxScore != Points(total) {
+		// Only a stage that lacks just a hundredth can have been kept from rounding up.
+		withheld := Points(len(lists.Filter(r.Stages, func(s StageResult) bool { return s.Score == s.MaxScore-1 })))
+		isRounded := want-withheld <= r.Score && r.Score <= want
+		if !isRounded || r.ScoreOfCases() != r.Score || r.MaxScore != Points(total) {
 			t.Fatalf("got %s of %s, and %s in the stages; want %s", r.Score, r.MaxScore, r.ScoreOfCases(), want)
 		}
 		var maxima Points

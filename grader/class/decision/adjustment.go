@@ -86,7 +86,12 @@ func (a Adjustment) Equal(other Adjustment) bool { return reflect.DeepEqual(a, o
 // error, there is no score to deduct from, so only an adjustment that sets Points has an effect.
 func (a Adjustment) Apply(r assessment.Assessment, total result.Total) assessment.Assessment {
 	finalScore := a.finalScore(r.Result.Score, total)
+	keepsScore := a.Points == nil && a.Number() == 0
 	r, a = r.In(total), a.In(total)
+	// The rounding of the measured score also depends on its stages, which a.finalScore does not know.
+	if keepsScore || a.Points == nil && finalScore > r.Result.Score {
+		finalScore = r.Result.Score
+	}
 	a.Reviewed = false // It is for the instructor, and must not affect the result.
 	if a == (Adjustment{}) || r.Verdict == result.JudgeError && a.Points == nil {
 		return r

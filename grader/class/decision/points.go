@@ -61,7 +61,7 @@ func (a Adjustment) finalScore(earned result.Points, total result.Total) result.
 	}
 	outOf := a.OutOf.Max()
 	left := max(0, earned*outOf-a.Number()*result.Hundred)
-	return result.Scale(left, result.Hundred*outOf, total.Max())
+	return result.ScaleScore(left, result.Hundred*outOf, total.Max(), 0)
 }
 
 // measured returns the score of 100. There is none without a submission, or after a judge error.
@@ -73,7 +73,7 @@ func (f Facts) measured() (earned result.Points, isKnown bool) {
 // scoreIn returns f.Score, converted to a total if it is a number.
 func (f Facts) scoreIn(total result.Total) string {
 	if earned, isKnown := f.measured(); isKnown {
-		return total.Of(earned).String()
+		return Adjustment{}.finalScore(earned, total).String()
 	}
 	return f.Score
 }
