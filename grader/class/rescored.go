@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/journal"
 	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/class/students"
@@ -121,7 +122,9 @@ func (u *update) rescoredStudents() ([]students.Person, error) {
 		if err != nil {
 			return nil, err
 		}
-		before, after := u.finalScores(submission, result.Result{Score: earlier.Score}, r.Result)
+		old := result.Result{Grader: r.Grader, Score: earlier.Score, MaxScore: result.Hundred}
+		was, now := u.withDecisions(submission, old, r.Result)
+		before, after := was.Score(), now.Score()
 		if r.Result.Score != earlier.Score && before != after {
 			note := fmt.Sprintf("%s -> %s (other %s)", before, after, strings.Join(earlier.Changed, ", "))
 			people = append(people, students.Person{ID: submission.ID, Name: submission.Name, Note: note})
@@ -130,12 +133,12 @@ func (u *update) rescoredStudents() ([]students.Person, error) {
 	return people, nil
 }
 
-// finalScores applies the student's decision to a result of the last run, and to one of this run.
-func (u *update) finalScores(submission Submission, old, next result.Result) (before, after result.Points) {
+// withDecisions applies the student's decision to a result of the last run, and to one of this run.
+func (u *update) withDecisions(submission Submission, old, next result.Result) (was, now assessment.Assessment) {
 	s := u.session
 	last := s.store.Commands[submission.ID].Adjustment
-	before = last.Apply(submission.assess(old), s.plan.Total).Score()
-	return before, s.adjustmentOf(submission).Apply(submission.assess(next), s.plan.Total).Score()
+	was = last.Apply(submission.assess(old), s.plan.Total)
+	return was, s.adjustmentOf(submission).Apply(submission.assess(next), s.plan.Total)
 }
 
 // settingNames names the settings in which this run differs from a stored result.

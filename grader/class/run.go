@@ -104,6 +104,7 @@ type Change struct {
 	OnlyWeights bool // the stored result was rescored, and no program ran
 	// FinalBefore and FinalAfter are the scores with the instructor's decision.
 	FinalBefore, FinalAfter result.Points
+	HadNoScore, HasNoScore  bool // whether they do not exist, because the grader failed
 }
 
 // Moved reports whether the grade changed.

@@ -37,7 +37,7 @@ func (p *clonesPlatform) shell(dir, script string, args ...string) {
 }
 
 func (p *clonesPlatform) handIn(id string, version int) {
-	const script = `git init -q --template= -b main; rm -f *.sh; printf %s "$2" >"$1"; git add -A
+	const script = `git init -q --template= -b main; rm -f *.sh *.rar; printf %s "$2" >"$1"; git add -A
 		GIT_COMMITTER_DATE=$4 git -c user.name=T -c user.email=t@example.invalid commit -qm work; git tag "$3"`
 	p.shell(filepath.Join(p.origins, id), script,
 		fileOf(version), programOf(version), fmt.Sprint("v", version), dateOf(version))

@@ -47,6 +47,9 @@ func (m *termModel) checkSameNumbers(written []gradebook.Change) {
 		m.must(err)
 		want := []string{row[score], m.class.plan.Total.String()}
 		got := scoreOnPage.FindStringSubmatch(string(page))
+		if got == nil && row[score] == "" {
+			continue // neither has a score
+		}
 		if got == nil || !slices.Equal(got[1:], want) || row[maximum] != want[1] {
 			m.Fatalf("the page has %q, and results.csv %q; want %q", got, row, want)
 		}

@@ -40,11 +40,20 @@ type termModel struct {
 
 // programOf returns one version of a student's program. Successive versions earn different points.
 func programOf(version int) string {
+	switch version {
+	case cannotBeOpened:
+		return "Rar!\x1a\x07 is how an archive in that format begins"
+	case failsGrader:
+		return fmt.Sprintln(script(faultDirective)+"#", version)
+	}
 	return fmt.Sprintln(scriptWith([]string{"", "shrink-at-limit", "never-shrinks"}[version%3])+"#", version)
 }
 
 // fileOf returns its name, which the student changes once.
 func fileOf(version int) string {
+	if version == cannotBeOpened {
+		return "final.rar"
+	}
 	if version >= 3 {
 		return "final.sh"
 	}

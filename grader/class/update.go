@@ -76,11 +76,12 @@ func (u *update) record(submission Submission, key journal.Key, r result.Result)
 			return s.journal.Add(submission.ID, key, next)
 		}
 		changed := key.Diff(oldKey)
-		finalBefore, finalAfter := u.finalScores(submission, old.Result, r)
+		finalBefore, finalAfter := u.withDecisions(submission, old.Result, r)
 		u.changes = append(u.changes, Change{
 			ID: submission.ID, Name: submission.Name,
-			Before: s.plan.Total.Of(old.Result.Score), After: s.plan.Total.Of(r.Score),
-			FinalBefore: finalBefore, FinalAfter: finalAfter,
+			Before: old.Result.In(s.plan.Total).Score, After: r.In(s.plan.Total).Score,
+			FinalBefore: finalBefore.Score(), FinalAfter: finalAfter.Score(),
+			HadNoScore: !finalBefore.HasScore(), HasNoScore: !finalAfter.HasScore(),
 			OldVerdict: old.Verdict, NewVerdict: r.Verdict, Why: reasonsOfChange(changed, old.Result, r),
 			OnlyWeights: slices.Equal(changed, []journal.Part{journal.Weights}),
 		})

@@ -46,6 +46,7 @@ type Summary struct {
 	Crashes               string // a warning that a program with some points crashes in most cases
 	Hangs                 string // the same for a program that reaches the time limit
 	GradedFile            string
+	IsUnopened            bool           // what was handed in could not be opened, so no program was seen
 	Prebuilt              bool           // the program was handed in as an executable
 	AlsoTrack             string         // another track whose commands the program answers, or ""
 	FirstFinding          string         // the first finding on the student's page, in a few words
@@ -131,5 +132,5 @@ func (s Summary) IsAbsent() bool { return s.Program == "" && s.PointsSet }
 // measured returns the score before the instructor's decision.
 func (s Summary) measured() result.Points { return *cmp.Or(s.GradedScore, &s.Score) }
 
-// hasScore reports false if the grader has failed, and the instructor has set no points.
-func (s Summary) hasScore() bool { return s.Verdict != result.JudgeError || s.PointsSet }
+// HasScore reports false if the grader has failed, and the instructor has set no points.
+func (s Summary) HasScore() bool { return s.Verdict != result.JudgeError || s.PointsSet }

@@ -35,7 +35,7 @@ type Question struct {
 // Conclude returns a student's final score, whether it is held, and the open questions.
 func Conclude(r StudentRecord) Conclusion {
 	c := Conclusion{Ungraded: r.ungradedWork(), Displaces: r.displaces}
-	if r.Result != nil && r.Result.hasScore() {
+	if r.Result != nil && r.Result.HasScore() {
 		c.Score = new(r.Result.Score)
 	}
 	if r.displacedBy != "" {
@@ -117,7 +117,7 @@ func (r StudentRecord) withChoices(q Question) Question {
 	q.ID = r.ID
 	q.Stays = q.key == ""
 	q.Text = q.Line()
-	if r.Result != nil && r.Result.hasScore() {
+	if r.Result != nil && r.Result.HasScore() {
 		q.Score = r.Result.Score.String()
 	}
 	q.Reason = result.WithAdvice(q.Problem, q.Advice)

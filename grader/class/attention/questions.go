@@ -69,7 +69,7 @@ func askOtherDialect(r StudentRecord) []Question {
 }
 func askLate(r StudentRecord) []Question { return r.warn(decision.KeyLate, r.Status.Late) }
 func askJudgeError(r StudentRecord) []Question {
-	return r.askIf(!r.program().hasScore(), "", r.program().Cause)
+	return r.askIf(!r.program().HasScore(), "", r.program().Cause)
 }
 func askDraft(r StudentRecord) []Question      { return r.askIf(r.Status.Draft, decision.KeyDraft, "") }
 func askOtherCases(r StudentRecord) []Question { return r.askIf(r.IsOnOtherCases, "other cases", "") }
@@ -120,6 +120,15 @@ func askMemorized(r StudentRecord) []Question {
 	asked[0].Offer.Note = byHandNote
 	asked[0].Offer.IsFirst = true
 	return asked
+}
+
+// askUnopened takes the place of askLowScore, whose key it shares. A zero that the instructor accepted under that topic
+// therefore stays accepted.
+func askUnopened(r StudentRecord) []Question {
+	if !r.program().IsUnopened {
+		return nil
+	}
+	return r.withLateWork(r.askForPoints(decision.KeyZero, r.program().Cause))
 }
 
 func askSuperseded(r StudentRecord) []Question {

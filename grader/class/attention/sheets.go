@@ -25,7 +25,7 @@ func (class Index) Scores() []uploaded.Score {
 	for _, s := range class.Summaries {
 		scores = append(scores, uploaded.Score{
 			ID: s.ID, Name: s.Name, Members: class.Notices.Members[s.ID], Points: s.Score, Max: s.MaxScore,
-			IsSet: counts[s.ID], IsUnknown: !s.hasScore(),
+			IsSet: counts[s.ID], IsUnknown: !s.HasScore(),
 		})
 	}
 	for _, id := range class.Notices.WithoutResult {

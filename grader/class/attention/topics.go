@@ -111,6 +111,9 @@ func resultTopics() []topic {
 			title: "students whom an unmatched submission names"},
 		{kind: "judge-error", ask: askJudgeError,
 			title: "not graded until you run batch again or set points, because the grader failed"},
+		{kind: "unopened", ask: askUnopened, holds: unlessDecided,
+			lead:  "the submission could not be opened: ",
+			title: "submissions that could not be opened, so that nobody has seen the work"},
 		{kind: "memorized", ask: askMemorized, holds: unlessDecided,
 			title: "programs that fail their cases after a small change"},
 		// The next two share their keys, so a student is listed under only the first that applies.

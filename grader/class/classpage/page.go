@@ -19,6 +19,7 @@ import (
 	"isrgrade/grader/internal/webpage"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 	"isrgrade/internal/textfmt"
 )
 
@@ -45,6 +46,7 @@ type indexView struct {
 	Exercise         string // the track's id; "" for an empty class
 	Edition          int
 	Count            int    // the number of submissions
+	Scored           int    // those that have a score, and count in Median and Bins
 	Hidden           string // see [wording.HiddenCount]
 	Confinement      string // the sandbox levels that were used
 	Median, MaxScore result.Points
@@ -81,6 +83,7 @@ type decisionView struct {
 	Measured, Final result.Points
 	Note            string
 	IsAbsent        bool
+	IsJudgeError    bool // nothing was measured
 }
 
 // countView is a group of submissions, drawn as a bar.
@@ -126,7 +129,7 @@ type rowView struct {
 	person
 	Verdict  string
 	Passed   bool
-	Score    result.Points
+	Score    string // "" if there is none
 	Adjusted string // a remark below the score; see adjustment and markHeld
 	IsLate   bool
 	Cells    []stageCell
@@ -140,7 +143,7 @@ type rowView struct {
 type stageCell struct {
 	Stage string // the stage's id, shown instead of the column heading on narrow screens
 	Level int    // the score level (see levelOf), which selects the cell's color
-	Score result.Points
+	Score string // "" if the grader has failed
 }
 
 // chunkRows is the number of table rows that the browser renders at once. The page's script adds the
@@ -150,13 +153,14 @@ const chunkRows = 200
 func newIndexView(frame webpage.Frame, index attention.Index) indexView {
 	class := textfmt.MapStrings(index.Summaries, textfmt.Visible)
 	people := peopleOf(class, index)
+	scored := lists.Filter(class, attention.Summary.HasScore)
 	view := indexView{
-		Frame: frame, Count: len(class), MinSampleSize: minSampleSize,
+		Frame: frame, Count: len(class), Scored: len(scored), MinSampleSize: minSampleSize,
 		Verdicts: countViews(byVerdict(class), people),
 		Topics:   topicViews(class, index, people),
 		Clusters: countViews(unexplainedClusters(class), people),
 		Copies:   duplicatesViews(findDuplicates(class), people), Date: textfmt.Visible(index.Date),
-		Bins: binViews(scoreBins(class)), Stages: stagesOf(class),
+		Bins: binViews(scoreBins(scored)), Stages: stagesOf(class),
 		CPU: outlierViews(class, people, minExtraCPUMS, func(s attention.Summary) int64 { return s.CPUMS },
 			func(ms int64) string { return strconv.FormatInt(ms, 10) + " ms" }),
 		Memory: outlierViews(class, people, minExtraKiB, func(s attention.Summary) int64 { return s.PeakRSSKB },
@@ -165,9 +169,11 @@ func newIndexView(frame webpage.Frame, index attention.Index) indexView {
 	if len(class) > 0 { // all submissions of a class are graded on the same track
 		view.Exercise, view.Edition = class[0].Track, index.Edition
 	}
-	// Points that were set for a student without a submission belong to no stage.
-	submitted := slices.DeleteFunc(slices.Clone(class), attention.Summary.IsAbsent)
-	view.Distributions = distributionViews(stageDistributions(submitted, view.Stages), len(submitted))
+	// Points that were set without a submission, or after a failure of the grader, belong to no stage.
+	measured := lists.Filter(class, func(s attention.Summary) bool {
+		return !s.IsAbsent() && s.Verdict != result.JudgeError
+	})
+	view.Distributions = distributionViews(stageDistributions(measured, view.Stages), len(measured))
 	view.HasOutputFaults = slices.ContainsFunc(class, func(s attention.Summary) bool { return s.LostToOutput > 0 })
 	view.Unfinished = countViews(byUnfinishedStage(class), people)
 	view.Missing = missingViews(index)
@@ -189,7 +195,10 @@ func decisionViews(class []attention.Summary, people []person) []decisionView {
 	var views []decisionView
 	for i, submission := range class {
 		if submission.GradedScore != nil {
-			views = append(views, decisionView{people[i], *submission.GradedScore, submission.Score, submission.Override, submission.IsAbsent()})
+			views = append(views, decisionView{
+				person: people[i], Measured: *submission.GradedScore, Final: submission.Score, Note: submission.Override,
+				IsAbsent: submission.IsAbsent(), IsJudgeError: submission.Verdict == result.JudgeError,
+			})
 		}
 	}
 	return views
@@ -227,9 +236,11 @@ func href(path string) string {
 
 func totals(class []attention.Summary) (median, highest result.Points, hiddenText string) {
 	var hidden, unscored int
-	scores := make([]result.Points, len(class))
-	for i, submission := range class {
-		scores[i] = submission.Score
+	var scores []result.Points
+	for _, submission := range class {
+		if submission.HasScore() {
+			scores = append(scores, submission.Score)
+		}
 		highest = max(highest, submission.MaxScore)
 		hidden = max(hidden, submission.HiddenCases)
 		unscored = max(unscored, submission.UnscoredHidden)
@@ -298,8 +309,11 @@ func rowViews(class []attention.Summary, people []person, stages []attention.Sta
 	for i, submission := range class {
 		rows[i] = rowView{
 			person: people[i], Verdict: verdictText(submission), Adjusted: adjustment(submission), IsLate: submission.Late != "", Passed: submission.Verdict == result.Accepted,
-			Score: submission.Score, Cells: stageCells(submission, stages), Note: submission.Note,
+			Cells: stageCells(submission, stages), Note: submission.Note,
 			Mistakes: faultIDs(submission), LostToOutput: submission.LostToOutput,
+		}
+		if submission.HasScore() {
+			rows[i].Score = submission.Score.String()
 		}
 	}
 	return rows
@@ -322,8 +336,8 @@ func stageCells(submission attention.Summary, stages []attention.StageScore) []s
 	for i, stage := range stages {
 		cells[i].Stage = stage.ID
 		for _, score := range submission.Stages {
-			if score.ID == stage.ID {
-				cells[i] = stageCell{stage.ID, levelOf(score.Score, score.MaxScore), score.Score}
+			if score.ID == stage.ID && submission.Verdict != result.JudgeError {
+				cells[i] = stageCell{stage.ID, levelOf(score.Score, score.MaxScore), score.Score.String()}
 			}
 		}
 	}

@@ -155,3 +155,25 @@ func TestOnlyALongHeadingWithCommandsIsFolded(t *testing.T) {
 		}
 	}
 }
+
+func TestAFailureOfTheGraderIsNoZeroOnTheClassPage(t *testing.T) {
+	stages := func(score result.Points) []attention.StageScore {
+		return []attention.StageScore{{ID: "1-log", Score: score, MaxScore: 10000}}
+	}
+	right := attention.Summary{ID: "ada", Verdict: result.Accepted, Score: 10000, MaxScore: 10000, Stages: stages(10000)}
+	failed := attention.Summary{ID: "ben", Verdict: result.JudgeError, MaxScore: 10000, Stages: stages(0)}
+	page := indexText(t, attention.Index{Summaries: []attention.Summary{right, failed}})
+	for _, want := range []string{
+		"<strong>100</strong> <span>of 100 points, the median of 1</span>",
+		`<td class="points"></td><td data-label="1-log"></td>`,
+		" 0–9: 0;", "none: 0;",
+	} {
+		if !strings.Contains(page, want) {
+			t.Errorf("the page lacks %q", want)
+		}
+	}
+	page = indexText(t, attention.Index{Summaries: []attention.Summary{failed}})
+	if !strings.Contains(page, "no scores") {
+		t.Error("a class without scores has a median")
+	}
+}

@@ -68,10 +68,7 @@ func csvRow(stages []string, a assessment.Assessment) ([]string, error) {
 		return nil, err
 	}
 	used := wording.UsageOf(result.Cases)
-	ifFixed := ""
-	if result.ScoreIfFixed != nil {
-		ifFixed = result.ScoreIfFixed.String()
-	}
+	final, measured, ifFixed := scoreColumns(a)
 	var mistakes, behaviors []string
 	for _, behavior := range result.Behavior {
 		behaviors = append(behaviors, behavior.Rule)
@@ -82,7 +79,7 @@ func csvRow(stages []string, a assessment.Assessment) ([]string, error) {
 	}
 	return slices.Concat(
 		csvTexts([]string{a.ID, a.Name, result.Program, result.Language, string(result.Verdict)}),
-		[]string{a.Score().String(), result.MaxScore.String()},
+		[]string{final, result.MaxScore.String()},
 		points,
 		[]string{
 			csvText(strings.Join(mistakes, ";")), strconv.Itoa(result.HiddenCases), csvText(result.Confinement),
@@ -91,10 +88,25 @@ func csvRow(stages []string, a assessment.Assessment) ([]string, error) {
 			csvText(strings.Join(a.Members, ";")),
 			// The column "behavior" lists the rules that the program gets wrong in a way that has no name in the catalogue.
 			csvText(strings.Join(behaviors, ";")),
-			csvText(result.GradedFile), result.Score.String(), csvText(a.DecisionNote), ifFixed,
+			csvText(result.GradedFile), measured, csvText(a.DecisionNote), ifFixed,
 			csvText(headings(result, shown)),
 		},
 	), nil
+}
+
+// scoreColumns returns the columns "score", "graded_score" and "score_if_fixed". Nothing was measured if the grader has
+// failed, and a 0 would count in a spreadsheet's mean.
+func scoreColumns(a assessment.Assessment) (final, measured, ifFixed string) {
+	if a.HasScore() {
+		final = a.Score().String()
+	}
+	if a.Verdict == result.JudgeError {
+		return final, "", ""
+	}
+	if a.ScoreIfFixed != nil {
+		ifFixed = a.ScoreIfFixed.String()
+	}
+	return final, a.Result.Score.String(), ifFixed
 }
 
 // headings returns the text of the column "findings". A heading may contain a semicolon, so a bar separates them.
@@ -109,7 +121,8 @@ func headings(r result.Result, shown []findings.Finding) string {
 	return strings.Join(all, " | ")
 }
 
-// stageColumns returns the points of each stage, or "" for a stage that the result does not have.
+// stageColumns returns the points of each stage, or "" for a stage that the result does not have. All are "" if the
+// grader has failed.
 func stageColumns(stages []string, a assessment.Assessment) ([]string, error) {
 	columns := make([]string, len(stages))
 	for _, stage := range a.Stages {
@@ -118,7 +131,9 @@ func stageColumns(stages []string, a assessment.Assessment) ([]string, error) {
 			return nil, fmt.Errorf("write the results as CSV: %s has the stage %q; the columns are %s",
 				a.DisplayName(), stage.ID, strings.Join(stages, ", "))
 		}
-		columns[column] = stage.Score.String()
+		if a.Verdict != result.JudgeError {
+			columns[column] = stage.Score.String()
+		}
 	}
 	return columns, nil
 }

@@ -17,6 +17,7 @@ type Summary struct {
 	MaxScore       result.Points
 	Mean           result.Points // rounded to a hundredth
 	Median         result.Points // the lower middle value if Count is even
+	WithoutScore   int           `json:",omitempty"` // how many of Count are in neither, because the grader failed
 	Mistakes       []MistakeCount
 	Unfinished     map[string]int `json:",omitempty"` // counts by the title of [attention.Summary.Unfinished]
 	Hidden         int            // the number of hidden cases
@@ -61,7 +62,9 @@ func summarize(class attention.Index) Summary {
 		summary.MaxScore = max(summary.MaxScore, student.MaxScore)
 		summary.Hidden = max(summary.Hidden, student.HiddenCases)
 		summary.UnscoredHidden = max(summary.UnscoredHidden, student.UnscoredHidden)
-		scores = append(scores, student.Score)
+		if student.HasScore() {
+			scores = append(scores, student.Score)
+		}
 		summary.Dialect = student.Dialect
 		if student.HasOtherSettings {
 			summary.OtherSettings++
@@ -70,6 +73,7 @@ func summarize(class attention.Index) Summary {
 			summary.OtherDialect = append(summary.OtherDialect, student.ID)
 		}
 	}
+	summary.WithoutScore = len(all) - len(scores)
 	summary.Mean, summary.Median = meanAndMedian(scores)
 	summary.Mistakes = countMistakes(all)
 	summary.Unfinished = countUnfinished(all)

@@ -233,11 +233,20 @@ func writeChanges(w io.Writer, changes []class.Change) {
 		if change.Name != "" {
 			label = change.Name + " (" + change.ID + ")"
 		}
-		fmt.Fprintf(w, "  %s: %s -> %s%s\n", textfmt.Visible(label), change.FinalBefore, change.FinalAfter, changeNotes(change))
+		before := scoreText(change.FinalBefore, change.HadNoScore)
+		after := scoreText(change.FinalAfter, change.HasNoScore)
+		fmt.Fprintf(w, "  %s: %s -> %s%s\n", textfmt.Visible(label), before, after, changeNotes(change))
 	}
 	if unchanged > 0 {
 		fmt.Fprintf(w, "  %s kept the score and the verdict\n", textfmt.Plural(unchanged, "other", "others"))
 	}
+}
+
+func scoreText(score result.Points, isMissing bool) string {
+	if isMissing {
+		return "no score"
+	}
+	return score.String()
 }
 
 func changeNotes(change class.Change) string {
@@ -249,7 +258,9 @@ func changeNotes(change class.Change) string {
 		notes = append(notes, "changed: "+strings.Join(change.Why, ", "))
 	}
 	if change.FinalBefore != change.Before || change.FinalAfter != change.After {
-		notes = append(notes, fmt.Sprintf("without your decision: %s -> %s", change.Before, change.After))
+		before := scoreText(change.Before, change.OldVerdict == result.JudgeError)
+		after := scoreText(change.After, change.NewVerdict == result.JudgeError)
+		notes = append(notes, fmt.Sprintf("without your decision: %s -> %s", before, after))
 	}
 	if len(notes) == 0 {
 		return ""
@@ -257,9 +268,10 @@ func changeNotes(change class.Change) string {
 	return " (" + strings.Join(notes, "; ") + ")"
 }
 
-// writeScores writes the mean and the median, and how many hidden cases count. An empty shard has none of these.
+// writeScores writes the mean and the median, and how many hidden cases count. A class without scores, such as an
+// empty shard, has none of these.
 func writeScores(w io.Writer, summary pages.Summary) {
-	if summary.Count == 0 {
+	if summary.Count == summary.WithoutScore {
 		return
 	}
 	fmt.Fprintf(w, "mean %s, median %s of %s points", summary.Mean, summary.Median, summary.MaxScore)

@@ -95,7 +95,8 @@ document.addEventListener("DOMContentLoaded", () => {
     const isNumber = "number" in heading.dataset;
     const sign = direction === "ascending" ? 1 : -1;
     const keys = rows.map((row) => row.cells[column].textContent);
-    const compare = isNumber ? (a, b) => parseFloat(keys[a]) - parseFloat(keys[b]) : (a, b) => collator.compare(keys[a], keys[b]);
+    const numbers = keys.map((key) => (/^\d/.test(key) ? parseFloat(key) : -1)); // no score sorts below 0
+    const compare = isNumber ? (a, b) => numbers[a] - numbers[b] : (a, b) => collator.compare(keys[a], keys[b]);
     order = rows.map((_, index) => index).sort((a, b) => sign * compare(a, b) || a - b);
     for (const other of headings) other.setAttribute("aria-sort", other === heading ? direction : "none");
     redraw();

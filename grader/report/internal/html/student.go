@@ -44,6 +44,9 @@ type studentPage struct {
 	SourceViews  []sourceView
 }
 
+// IsMeasured reports false if the grader has failed, so that Score means nothing.
+func (p studentPage) IsMeasured() bool { return p.Verdict != result.JudgeError }
+
 // stageBar is the result of a stage, with the data for its progress bar. Percent is the filled part of the bar, from 0 to
 // 100.
 type stageBar struct {
