@@ -17,6 +17,7 @@ import (
 	"isrgrade/grader/class/pages"
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
+	"isrgrade/internal/osfile"
 )
 
 // Grades holds the results that a finished run wrote to its output folder.
@@ -145,6 +146,22 @@ func ReadGrades(path string) (Grades, error) {
 	book.Notices = attention.IndexOf(book.run, book.store, nil).Notices
 	book.Notices.Decisions = run.Decisions(book.store)
 	return book, stateErr
+}
+
+// LockGrades waits until no other command writes or verifies the grades of an output folder, or of the JSONFile in it.
+// The caller must call unlock, unless there is an error.
+func LockGrades(path string) (unlock func(), err error) {
+	if osfile.IsFile(path) {
+		path = filepath.Dir(path)
+	}
+	lock, err := folder.Folder(path).LockGrades()
+	if errors.As(err, new(*folder.BusyError)) {
+		return nil, err
+	}
+	if err != nil { // It is no output folder, or one that this user cannot change. Reading it tells which.
+		return func() {}, nil
+	}
+	return func() { lock.Close() }, nil
 }
 
 // readReports reads the results file (JSONFile) at path. From the description of the run that wrote the file, it adds

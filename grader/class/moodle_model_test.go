@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"html"
 	"maps"
+	"math"
 	"math/big"
 	"os"
 	"path/filepath"
@@ -94,9 +95,10 @@ func (m *simulatedMoodle) display(grade string) string {
 	return ""
 }
 
+// exactGrade returns a grade with the two decimals that the gradebook shows.
 func exactGrade(cell string) string {
 	if value, err := strconv.ParseFloat(strings.Replace(cell, ",", ".", 1), 64); err == nil {
-		return fmt.Sprint(value)
+		return fmt.Sprint(math.Round(100*value) / 100)
 	}
 	return ""
 }
@@ -131,7 +133,8 @@ func (m *simulatedMoodle) upload(rows worksheetRows, isTicked bool) {
 		if comment, found := cells["Feedback comments"]; found {
 			record.comment = html.EscapeString(comment)
 		}
-		if grade := exactGrade(cells["Grade"]); grade != "" && grade != record.grade {
+		isFalse := strings.Trim(cells["Grade"], "0.,") == "" // Moodle 5.3 skips a zero like an empty cell.
+		if grade := exactGrade(cells["Grade"]); !isFalse && grade != record.grade {
 			record.grade, record.gradebook, record.modified = grade, grade, m.now
 			if record.attempt+1 < m.attempts {
 				record = moodleRecord{gradebook: grade, submitted: m.now, attempt: record.attempt + 1, isReopened: true}

@@ -45,9 +45,16 @@ func (term *moodleTerm) read(text []byte) *gradebook.Sheet {
 	return sheet
 }
 
+// plan fills or verifies a sheet, and stores nothing.
+func (term *moodleTerm) plan(text []byte, options gradebook.Options) (gradebook.Result, error) {
+	options.Last.PlainColumn = "Lab" // Sakai's gradebook has no column that is known to be the assignment's.
+	return term.book.FillSheet(term.read(text), options)
+}
+
 func (term *moodleTerm) fill(text []byte, options gradebook.Options) gradebook.Result {
-	options.OnlyChanges, options.WasWritten = true, term.book.HasFilled(text)
-	filling, err := term.book.FillSheet(term.read(text), options)
+	options.OnlyChanges = !bytes.HasPrefix(text, []byte("Student ID;")) // Sakai gets the whole sheet.
+	options.WasWritten = term.book.HasFilled(text)
+	filling, err := term.plan(text, options)
 	if err := errors.Join(err, term.book.RememberFilled(text, filling, findTrack)); err != nil {
 		term.t.Fatal(err)
 	}
@@ -55,7 +62,7 @@ func (term *moodleTerm) fill(text []byte, options gradebook.Options) gradebook.R
 }
 
 func (term *moodleTerm) verify(text []byte) gradebook.Result {
-	verified, err := term.book.FillSheet(term.read(text), gradebook.Options{Verify: true})
+	verified, err := term.plan(text, gradebook.Options{Verify: true})
 	if err := errors.Join(err, term.book.RememberVerified(verified, findTrack)); err != nil {
 		term.t.Fatal(err)
 	}
@@ -232,7 +239,7 @@ func TestADeductionForLateWorkIsNamedOnceAlthoughTheCellAgrees(t *testing.T) {
 func TestMoodlesGradebookExportIsToldFromTheWorksheet(t *testing.T) {
 	term := newMoodleTerm(t, map[string]result.Points{"9": 10000})
 	for _, column := range []string{"", "Assignment: Leader (Real)"} {
-		_, err := term.book.FillSheet(term.read(recorded(t, "gradebook-export")), gradebook.Options{Column: column})
+		_, err := term.plan(recorded(t, "gradebook-export"), gradebook.Options{Column: column})
 		if err == nil || !strings.Contains(err.Error(), "Download grading worksheet") {
 			t.Errorf("column %q: %v", column, err)
 		}

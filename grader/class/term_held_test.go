@@ -29,7 +29,7 @@ func (m *termModel) checkFilled(filled gradebook.Result) {
 		}
 	}
 	term := m.open()
-	verified, err := term.book.FillSheet(term.read(m.fresh().sheet), gradebook.Options{Verify: true})
+	verified, err := term.plan(m.fresh().sheet, gradebook.Options{Verify: true})
 	m.must(err)
 	if !slices.Equal(namedIn(filled), namedIn(verified)) {
 		m.Fatalf("fill has named %+v\nand verify names %+v", filled.Differences, verified.Differences)
@@ -40,7 +40,7 @@ func (m *termModel) checkFilled(filled gradebook.Result) {
 func (m *termModel) acceptHolds() {
 	heldWithScore := func() (ids []string) {
 		term := m.open()
-		preview, err := term.book.FillSheet(term.read(m.fresh().sheet), gradebook.Options{})
+		preview, err := term.plan(m.fresh().sheet, gradebook.Options{})
 		m.must(errors.Join(err, term.book.RememberPreview(preview, findTrack)))
 		for _, d := range preview.Differences {
 			if d.Hold != nil && d.Score != "" {

@@ -150,10 +150,11 @@ func (m *termModel) open() *moodleTerm {
 
 func (m *termModel) fillAndUpload(d snapshot) {
 	term := m.open()
-	if _, err := term.book.FillSheet(term.read(d.sheet), gradebook.Options{Verify: true}); err != nil {
+	if _, err := term.plan(d.sheet, gradebook.Options{Verify: true}); err != nil {
 		return // it is an older one; verify shows that a fresh one is never refused
 	}
 	m.platform.noteRead(d)
+	m.checkOldDownloadIsRefused(term, d.sheet)
 	filled := term.fill(d.sheet, gradebook.Options{ZeroMissing: true})
 	if filled.Doubts != nil { // the instructor overrules them, which is the worse case for verify
 		filled = term.fill(d.sheet, gradebook.Options{ZeroMissing: true, Replace: filled.ToConfirm})
@@ -189,7 +190,7 @@ func (m *termModel) verify(accepted ...string) int {
 	m.Log("verify, accepting", accepted)
 	term, fresh := m.open(), m.fresh()
 	m.platform.noteRead(fresh)
-	verified, err := term.book.FillSheet(term.read(fresh.sheet), gradebook.Options{Verify: true, Accept: accepted})
+	verified, err := term.plan(fresh.sheet, gradebook.Options{Verify: true, Accept: accepted})
 	m.must(errors.Join(err, term.book.RememberVerified(verified, findTrack)))
 	for _, id := range accepted {
 		m.decided[id] = fresh.versions[id]
@@ -280,7 +281,9 @@ func TestSampledAVerifiedGradeBelongsToTheNewestSubmission(t *testing.T) {
 }
 
 func TestSampledFreshDownloadsNeedNoDecision(t *testing.T) {
-	forEachTerm(t, orderlyPlatforms(), tier.Rounds(t, 1, 3), func(m *termModel) {
+	platforms := orderlyPlatforms()
+	platforms["Sakai"] = newSakaiPlatform
+	forEachTerm(t, platforms, tier.Rounds(t, 1, 3), func(m *termModel) {
 		m.drawTotal()
 		for range 4 {
 			m.handIn(enrolled[m.random.IntN(len(enrolled))])

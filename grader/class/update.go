@@ -15,6 +15,7 @@ import (
 	"isrgrade/grader/internal/intake/downloadname"
 	"isrgrade/grader/result"
 	"isrgrade/internal/inputfile"
+	"isrgrade/internal/osfile"
 )
 
 // An update adds results to a session's journal, during [Run] or [Merge]. It keeps track of how they differ from the results
@@ -161,7 +162,8 @@ func (u *update) write(m manifest.Manifest) (Report, error) {
 	}
 	done.OlderRoster = u.olderRoster
 	if roster := s.plan.Students; roster.IsWorksheet() && u.olderRoster == "" {
-		done.CanFillRoster = !slices.Contains(s.store.Downloads, sheetDigest(roster.source.Content))
+		wasFilled := slices.Contains(s.store.Downloads, sheetDigest(roster.source.Content))
+		done.CanFillRoster = !wasFilled && osfile.Age(roster.source.File) <= gradebook.MaxAge
 	}
 	order := downloadname.IDOrder()
 	done.Changes = slices.SortedFunc(slices.Values(u.changes), func(a, b Change) int { return order(a.ID, b.ID) })

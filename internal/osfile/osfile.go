@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"time"
 )
 
 // ErrLocked is returned by TryLock when a conflicting lock is held.
@@ -33,6 +34,15 @@ func Within(path, folder string) bool {
 func IsFile(path string) bool {
 	info, err := os.Stat(path)
 	return err == nil && !info.IsDir()
+}
+
+// Age returns the time since a regular file was last written. It returns 0 for anything else, such as a pipe.
+func Age(path string) time.Duration {
+	info, err := os.Stat(path)
+	if err != nil || !info.Mode().IsRegular() {
+		return 0
+	}
+	return time.Since(info.ModTime())
 }
 
 // Exists reports whether there is a file or folder at path. A broken symbolic link does not count.

@@ -2,6 +2,7 @@ package folder
 
 import (
 	"errors"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -78,6 +79,18 @@ func (f Folder) ReadJournal() (*journal.Journal, error) { return f.waitForLock(j
 // LockShared takes a shared lock, which keeps other processes from changing the folder until the returned file is closed. Unlike
 // [Folder.ReadJournal], it does not read the journal.
 func (f Folder) LockShared() (*os.File, error) { return f.waitForLock(journal.LockShared) }
+
+// LockGrades takes the lock of the commands that write grades to a platform, until the result is closed. It does not
+// keep anybody from changing the folder.
+func (f Folder) LockGrades() (io.Closer, error) {
+	return f.waitForLock(func(string) (io.Closer, error) {
+		lock, err := osfile.TryLockFolder(f.path())
+		if errors.Is(err, osfile.ErrLocked) {
+			return nil, journal.ErrBusy
+		}
+		return lock, err
+	})
+}
 
 // waitForLock calls open on the journal, and retries while another process has the lock. Most commands hold the lock only
 // briefly, so it waits up to maxWait before it returns a *BusyError. It does not wait for a batch, which takes much longer. A

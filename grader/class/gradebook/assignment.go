@@ -22,12 +22,14 @@ type column struct {
 	max      maximum
 	step     result.Points // the unit to which Moodle rounds grades; 0 for other sheets
 	// isUniform is set if each grade has as many decimals as the maximum.
-	isUniform bool
+	isUniform       bool
+	hasDecimalComma bool
 }
 
 func (s *Sheet) newColumn(at int, sheetMax maximum) *column {
 	c := &column{Sheet: s, at: at, platform: s.platformOf(at), max: sheetMax}
 	c.id = c.idOf(at)
+	c.hasDecimalComma = s.usesDecimalComma(at, sheetMax)
 	var decimals int
 	decimals, c.isUniform = s.decimals(at, sheetMax)
 	if c.platform == moodle {
@@ -46,7 +48,7 @@ func (c *column) origin() Origin {
 	}
 }
 
-func (c *column) isOwnList() bool { return c.isRoster || c.isPlain() }
+func (c *column) isOwnList() bool { return c.isRoster || c.isPlain() && !c.isDownloaded(c.at) }
 
 // isWorksheetGrade reports whether the column is the one that Moodle's import reads. That import skips some grades in
 // silence; see process_import_grades in mod/assign/feedback/offline/locallib.php.

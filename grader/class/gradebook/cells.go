@@ -42,16 +42,26 @@ func (c *column) grade(cell string) uploaded.Grade {
 	return grade
 }
 
-func (c *column) formatPoints(score result.Points) string {
-	if c.max.decimalComma {
-		return strings.Replace(score.String(), ".", ",", 1)
+func (c *column) formatPoints(score result.Points) string { return c.withSeparator(score.String()) }
+
+// withSeparator returns a number with the sheet's decimal separator.
+func (c *column) withSeparator(number string) string {
+	if c.hasDecimalComma {
+		return strings.Replace(number, ".", ",", 1)
 	}
-	return score.String()
+	return number
 }
+
+// moodleZero is written in place of 0 into Moodle's worksheet, because the import of Moodle 5.3 skips every grade that
+// is false in PHP. This is the smallest grade that Moodle stores. It shows as 0.00, and [parsePoints] reads it as 0.
+const moodleZero = "0.00001"
 
 // pointsCell returns points as a CSV cell. Blackboard's documentation asks for quotes, which its downloads have too.
 func (c *column) pointsCell(score result.Points) string {
 	points := c.formatPoints(score)
+	if score == 0 && c.isWorksheetGrade() && c.list.IsWorksheet() {
+		points = c.withSeparator(moodleZero)
+	}
 	if c.platform == blackboard && c.text[c.list.Header.Cells[c.at].Start] == '"' {
 		return quoted(points)
 	}

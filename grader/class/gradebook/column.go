@@ -8,8 +8,6 @@ import (
 
 	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/gradesheet"
-	"isrgrade/grader/internal/table"
-	"isrgrade/grader/result"
 	"isrgrade/internal/textfmt"
 )
 
@@ -26,6 +24,8 @@ var (
 	// headerMaximum matches the maximum points that Blackboard and Brightspace put into a column's
 	// header.
 	headerMaximum = regexp.MustCompile(`(?i)(?:\[Total Pts: (?:up to )?|<Numeric MaxPoints: ?)(\d+(?:[.,]\d+)?)`)
+	// sakaiMaximum matches the end of a header in Sakai, such as "Homework 1 [10.0]".
+	sakaiMaximum = regexp.MustCompile(` ?\[(\d+(?:[.,]\d+)?)\]$`)
 )
 
 // takesPoints reports whether a column is meant for points.
@@ -77,15 +77,20 @@ func (s *Sheet) findColumn(name string) (int, error) {
 	case len(matching) == 1:
 		return slices.Index(headers, matching[0]), nil
 	case len(matching) > 1 && name != "" && matching[0] != matching[1]:
-		return 0, s.errorAt(line, fmt.Sprintf("%d columns are called %q", len(matching), name), "name one of "+textfmt.QuoteAll(matching))
+		return 0, s.errorAt(line, fmt.Sprintf("%d columns are called %q", len(matching), name),
+			"name one of "+textfmt.QuoteAll(matching))
 	case len(matching) > 1 && name != "":
-		return 0, s.errorAt(line, fmt.Sprintf("%d columns are called %q", len(matching), name), "give a sheet with only one such column")
+		return 0, s.errorAt(line, fmt.Sprintf("%d columns are called %q", len(matching), name),
+			"give a sheet with only one such column")
 	case len(matching) > 1:
-		return 0, s.errorAt(line, "several columns could hold the points: "+textfmt.QuoteAll(matching), "name one with --column")
+		return 0, s.errorAt(line, "several columns could hold the points: "+textfmt.QuoteAll(matching),
+			"name one with --column")
 	case name != "":
-		return 0, s.errorAt(line, fmt.Sprintf("no column for points is called %q", name), "there are "+textfmt.QuoteAll(candidates))
+		return 0, s.errorAt(line, fmt.Sprintf("no column for points is called %q", name),
+			"there are "+textfmt.QuoteAll(candidates))
 	default:
-		return 0, s.errorAt(line, "no column is recognizably for points", "name one with --column; there are "+textfmt.QuoteAll(candidates))
+		return 0, s.errorAt(line, "no column is recognizably for points",
+			"name one with --column; there are "+textfmt.QuoteAll(candidates))
 	}
 }
 
@@ -97,7 +102,8 @@ func bestMatches(headers []string, name string) []string {
 		func(header string) bool { return gradesheet.NormalizeTitle(header) != gradesheet.NormalizeTitle(name) },
 		func(header string) bool { return assignmentName(header) != name },
 		func(header string) bool {
-			return gradesheet.NormalizeTitle(assignmentName(header)) != gradesheet.NormalizeTitle(name)
+			plain := sakaiMaximum.ReplaceAllString(assignmentName(header), "")
+			return gradesheet.NormalizeTitle(plain) != gradesheet.NormalizeTitle(name)
 		},
 	} {
 		if fit := slices.DeleteFunc(slices.Clone(headers), differs); len(fit) > 0 {
@@ -112,92 +118,12 @@ func bestMatches(headers []string, name string) []string {
 func (s *Sheet) checkLanguage(results []assessment.Assessment) error {
 	word := s.list.ParticipantPrefix() // "Participant" in the id "Participant 501", or its translation
 	// r.Program is the submission's file name in the platform's download. Moodle's names contain "_assignsubmission_".
-	fromMoodle := slices.ContainsFunc(results, func(r assessment.Assessment) bool { return strings.Contains(r.Program, "_assignsubmission_") })
+	fromMoodle := slices.ContainsFunc(results, func(r assessment.Assessment) bool {
+		return strings.Contains(r.Program, "_assignsubmission_")
+	})
 	if !fromMoodle || word == "" || strings.EqualFold(word, "Participant") || s.list.Worksheet.GradeColumn >= 0 {
 		return nil
 	}
-	return s.errorAt(s.list.Header.Line, fmt.Sprintf("the worksheet is in a language that isrgrade does not read (%q)", word),
-		"set Moodle's language to English and download it again")
-}
-
-// maximum is a column's maximum points and its decimal separator.
-type maximum struct {
-	points       result.Points // 0 if the sheet has none
-	decimalComma bool          // the decimal separator is a comma
-	text         string        // the maximum as the sheet writes it, or ""
-}
-
-// findMaximum finds the maximum points of the column with the given index. Depending on the platform, they
-// are in the column's header, in a separate column (Moodle), or in the row "Points Possible" (Canvas).
-// That row is recognized by having no student id. Canvas's row "Manual Posting" has no id either, so a
-// cell that is not a number does not end the search.
-func (s *Sheet) findMaximum(at int) (maximum, error) {
-	if found := headerMaximum.FindStringSubmatch(s.list.Header.Text(at)); found != nil {
-		points, _ := parsePoints(found[1])
-		return maximum{points, s.hasCommas(at), found[1]}, nil
-	}
-	maximumColumn := s.list.Worksheet.MaximumColumn
-	var err error
-	for _, row := range s.list.Rows {
-		text := row.Text(at)
-		if maximumColumn >= 0 {
-			text = row.Text(maximumColumn)
-		}
-		if text == "" || maximumColumn < 0 && s.list.HasID(row) {
-			continue
-		}
-		if points, ok := parsePoints(text); ok {
-			return maximum{points, strings.Contains(text, ",") || s.hasCommas(at), text}, nil
-		}
-		if err == nil {
-			err = s.errorAt(row.Line, fmt.Sprintf("the maximum points are not a number: %q", text), "name a column that takes points; a scale or a total does not")
-		}
-	}
-	return maximum{decimalComma: s.hasCommas(at)}, err
-}
-
-// checkPointsPossible refuses a Canvas assignment whose maximum is 0, as that of a new one is, or empty. Canvas would count
-// every point as extra credit, and no score can be scaled to such a maximum.
-func (s *Sheet) checkPointsPossible(at int, results []assessment.Assessment) error {
-	scored := slices.IndexFunc(results, func(r assessment.Assessment) bool { return r.MaxScore > 0 })
-	// Unlike the row "Manual Posting", the row "Points Possible" has a title.
-	index := slices.IndexFunc(s.list.Rows, func(row table.Row) bool { return !s.list.HasID(row) && row.Text(0) != "" })
-	if !s.list.IsCanvas() || scored < 0 || index < 0 {
-		return nil
-	}
-	row, title, want := s.list.Rows[index], s.list.Header.Text(at), results[scored].MaxScore
-	remedy := fmt.Sprintf("set the assignment's points to %s in Canvas, and export the gradebook again", want)
-	if row.Text(at) == "" && canvasHeader.MatchString(title) {
-		return s.errorAt(row.Line, fmt.Sprintf(`%q has no maximum: its "Points Possible" is empty`, title), remedy)
-	}
-	if points, isNumber := parsePoints(row.Text(at)); isNumber && points == 0 {
-		return s.errorAt(row.Line, fmt.Sprintf("the sheet gives at most 0 points and the results at most %s", want), remedy)
-	}
-	return nil
-}
-
-// hasCommas reports whether any points in a column are written with a decimal comma. Looking at the
-// maximum is not enough, since spreadsheets write a whole number without decimals.
-func (s *Sheet) hasCommas(at int) bool {
-	return slices.ContainsFunc(s.list.Rows, func(row table.Row) bool {
-		_, isNumber := parsePoints(row.Text(at))
-		return isNumber && strings.Contains(row.Text(at), ",")
-	})
-}
-
-// decimals returns the largest number of decimals among a column's maximum and grades, and reports whether every grade has as
-// many decimals as the maximum. Moodle writes the maximum with the assignment's precision, but the grades must be examined
-// too, because a spreadsheet program that saves the sheet turns "100.00" into "100".
-func (s *Sheet) decimals(at int, sheetMax maximum) (most int, isUniform bool) {
-	if sheetMax.text == "" {
-		return 2, false
-	}
-	most, isUniform = decimalsOf(sheetMax.text), true
-	for _, student := range s.list.Students {
-		cell := student.Row.Text(at)
-		if _, isNumber := parsePoints(cell); isNumber {
-			most, isUniform = max(most, decimalsOf(cell)), isUniform && decimalsOf(cell) == decimalsOf(sheetMax.text)
-		}
-	}
-	return most, isUniform
+	what := fmt.Sprintf("the worksheet is in a language that isrgrade does not read (%q)", word)
+	return s.errorAt(s.list.Header.Line, what, "set Moodle's language to English and download it again")
 }

@@ -6,13 +6,14 @@
 //   - Only the cells that the plan writes change.
 //   - A student is matched by id, login or email address, unless the name contradicts the match. A name alone suffices
 //     only for a Moodle group and for Brightspace.
-//   - Nothing is written while there is a [Doubt] about the sheet.
+//   - Nothing is written while there is a [Doubt] about the sheet, or from a download that is older than [MaxAge].
 //   - A worksheet whose dates show that it is older than one in the history is refused.
 package gradebook
 
 import (
 	"cmp"
 	"errors"
+	"time"
 
 	"golang.org/x/text/encoding"
 
@@ -34,6 +35,9 @@ type Sheet struct {
 	isRoster   bool              // the last column is not in the file; see roster.go
 }
 
+// MaxAge is how long a platform's download may be filled. Later, an upload could undo grades that were given since.
+const MaxAge = time.Hour
+
 // Options control how a sheet is filled or verified.
 type Options struct {
 	gradeplan.ClassWork
@@ -47,6 +51,8 @@ type Options struct {
 	OnlyChanges bool
 	// ReadBefore holds the digests of the earlier sheets without dates, in the order in which they were first read.
 	ReadBefore []string
+	// Age is the time since the sheet was saved; 0 if that is not known.
+	Age time.Duration
 }
 
 // A Result is a filled or verified sheet.
@@ -68,6 +74,8 @@ type Origin struct {
 	IsDownload, IsMoodle bool
 	// IsPlain is set if the sheet has no column that a platform has made for points, and IsRoster if Column was added.
 	IsPlain, IsRoster bool
+	// IsStale is set for a download that is older than [MaxAge]. Nothing is written from it.
+	IsStale bool
 	// MayBeOld is set if the sheet was read before, and a different one with some of its students since.
 	MayBeOld bool
 	// HasExportedNumbers is set if every grade has as many decimals as the column's maximum, as in a platform's export.
@@ -84,6 +92,7 @@ func (s *Sheet) Fill(options Options) (Result, error) {
 		return Result{}, err
 	}
 	r := Result{Origin: c.origin()}
+	r.IsStale = r.IsDownload && options.Age > MaxAge
 	if options.OnlyChanges && !r.AllowsOnlyChanges {
 		const what = "--write-changes is for an assignment's points in Canvas, Moodle, Blackboard or Brightspace"
 		return Result{}, s.errorAt(0, what, "for this sheet, give --write")
@@ -110,7 +119,7 @@ func (s *Sheet) Fill(options Options) (Result, error) {
 	}
 	c.raiseDoubts(&r, options.Choices)
 	r.Warnings = append(r.Warnings, c.warnings(r, options.Verify)...)
-	if options.Verify || r.Doubts == nil {
+	if options.Verify || r.Doubts == nil && !r.IsStale {
 		err = c.write(&r.Upload, r.Plan, options.OnlyChanges)
 	}
 	return r, err

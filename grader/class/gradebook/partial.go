@@ -23,7 +23,7 @@ func (c *column) allowsPartial() bool {
 			return slices.Contains(brightspaceIDs(), gradesheet.NormalizeTitle(title))
 		})
 	}
-	return c.platform != noPlatform
+	return c.platform == canvas || c.platform == blackboard
 }
 
 // partialText returns a sheet with only the rows that were written, or nil if there are none.

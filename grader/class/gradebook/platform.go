@@ -18,6 +18,8 @@ const (
 	moodle
 	blackboard
 	brightspace
+	sakai
+	gradescope
 )
 
 func (s *Sheet) platformOf(column int) platform {
@@ -32,17 +34,32 @@ func (s *Sheet) platformOf(column int) platform {
 		return moodle
 	case s.list.IsCanvas():
 		return canvas
+	case sakaiMaximum.MatchString(header) && s.hasTitle("student id"):
+		return sakai
+	case s.hasMaximumBeside(column) && s.hasTitle("sid"):
+		return gradescope
 	}
 	return noPlatform
+}
+
+func (s *Sheet) hasTitle(title string) bool {
+	return slices.ContainsFunc(s.list.Header.Texts(), func(text string) bool {
+		return gradesheet.NormalizeTitle(text) == title
+	})
 }
 
 // isDownloaded reports whether a platform has made a column for points. An instructor's own list may have the columns
 // by which Canvas is recognized.
 func (s *Sheet) isDownloaded(column int) bool {
-	if s.platformOf(column) == canvas {
+	switch s.platformOf(column) {
+	case noPlatform:
+		return false
+	case canvas:
 		return canvasHeader.MatchString(s.list.Header.Text(column))
+	case sakai, gradescope:
+		return true
 	}
-	return s.platformOf(column) != noPlatform && s.takesPoints(column)
+	return s.takesPoints(column)
 }
 
 // IsDownload reports whether the sheet has a column for points from a known platform.
@@ -64,6 +81,8 @@ func (p platform) howToGetMaximum() string {
 		return `download the grading worksheet again, and keep its column "Maximum grade"`
 	case blackboard:
 		return `download the sheet again, in English, and keep the "[Total Pts: N]" in its heading`
+	case gradescope:
+		return `download the grades again, and keep the column "Max Points"`
 	}
 	return `export the grades again, and keep the "<Numeric MaxPoints:N>" at the end of its heading`
 }
@@ -99,7 +118,7 @@ func (c *column) checkMaximum(results []assessment.Assessment, scales bool) erro
 	refuse := func(what, want string) error {
 		return c.errorAt(c.list.Header.Line, fmt.Sprintf("the column %q %s", title, what), want)
 	}
-	statesMaximum := c.platform == blackboard || c.platform == brightspace
+	statesMaximum := slices.Contains([]platform{blackboard, brightspace, sakai, gradescope}, c.platform)
 	switch {
 	case showsPercentages.MatchString(title) && c.max.points != 100*100: // Points counts hundredths
 		return refuse("shows percentages, so a number in it may not mean points",

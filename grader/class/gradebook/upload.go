@@ -16,8 +16,8 @@ import (
 type Upload struct {
 	Changes []Change
 	Kept    []Change // the changes that are not made because of [gradeplan.Choices.Keep]
-	// Text is nil if there is a [Doubt], or if no row changes with Options.OnlyChanges. IsPartial is set if that option
-	// has left something out.
+	// Text is nil if there is a [Doubt], if the sheet is stale, or if no row changes with Options.OnlyChanges.
+	// IsPartial is set if that option has left something out.
 	Text      []byte
 	IsPartial bool
 	// File is set by the caller to the name of the file to which it has written Text, if any.

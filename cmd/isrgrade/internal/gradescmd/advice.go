@@ -23,7 +23,7 @@ func (j *job) sameSheet(name string, flags ...string) string {
 	if lacksZero || j.ctx.Bool("zero-missing") {
 		flags = append(flags, "--zero-missing")
 	}
-	return j.command(name, j.filled.MayBeOld || j.isStale, append(flags, j.writeFlag()))
+	return j.command(name, j.filled.MayBeOld || j.filled.IsStale, append(flags, j.writeFlag()))
 }
 
 // command returns "grades NAME" with the given flags, for the job's sheet or for a new download of it.
@@ -106,5 +106,5 @@ func (j *job) confirmingCommand(ids []string) string {
 	if !j.writes() {
 		flags = append(flags, j.writeFlag())
 	}
-	return j.command("fill", j.isStale, append(flags, j.ctx.Args().Slice()...))
+	return j.command("fill", j.filled.IsStale, append(flags, j.ctx.Args().Slice()...))
 }

@@ -18,7 +18,6 @@ import (
 	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/cmd/isrgrade/internal/outfile"
-	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
 	"isrgrade/grader/class/attention"
@@ -28,7 +27,6 @@ import (
 )
 
 func fill(c *console.Console, ctx *cli.Context) error {
-	defer setup.WatchConversion(c, ctx.String("results"))()
 	if ctx.Bool("write") && ctx.Bool("write-changes") {
 		return usage.Errorf("give either --write-changes, for a file to upload, or --write, for the whole sheet")
 	}
@@ -36,7 +34,7 @@ func fill(c *console.Console, ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	if j.writes() && j.isStale {
+	if j.writes() && j.filled.IsStale {
 		return usage.Errorf("nothing is written: %s", j.describeAge())
 	}
 	if j.writes() && j.filled.Doubts != nil {
@@ -76,15 +74,15 @@ func (j *job) writes() bool { return j.ctx.Bool("write") || j.ctx.Bool("write-ch
 
 // describeAge says why a stale download is not filled.
 func (j *job) describeAge() string {
-	const text = "%s was filled before, and is more than an hour old, so an upload could undo newer grades; " +
-		"download the sheet again, save it over that file, and repeat this command"
+	const text = "%s is more than an hour old, so an upload could undo newer grades; " +
+		"download the sheet again, save it over that file or give it as --sheet, and repeat this command"
 	return fmt.Sprintf(text, textfmt.Visible(j.sheet))
 }
 
 // adviseNext says what "grades fill" has written, and what to do next.
 func (j *job) adviseNext(wasFilled bool) {
 	w := j.c.Stderr
-	if j.isStale {
+	if j.filled.IsStale {
 		fmt.Fprintf(w, "warning: %s.\n", j.describeAge())
 	} else if wasFilled {
 		fmt.Fprintf(w, "warning: %s was filled before. If you uploaded that file, download the sheet again and fill "+

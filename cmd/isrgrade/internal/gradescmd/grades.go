@@ -6,6 +6,9 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/cmdflag"
 	"isrgrade/cmd/isrgrade/internal/console"
+	"isrgrade/cmd/isrgrade/internal/exit"
+	"isrgrade/cmd/isrgrade/internal/setup"
+	"isrgrade/grader/class"
 )
 
 // New returns the command.
@@ -45,7 +48,7 @@ func gradesFillCommand(c *console.Console) *cli.Command {
 			cmdflag.Toggle("write-changes", "write the rows that change to a new file, to upload to the platform"),
 			cmdflag.Toggle("write", "write the whole filled sheet to a new file"),
 		),
-		Action: c.Action(fill),
+		Action: c.Action(inTurn(fill)),
 	}
 }
 
@@ -62,7 +65,7 @@ func gradesVerifyCommand(c *console.Console) *cli.Command {
 		Flags: append(sheetFlags(),
 			&cli.StringSliceFlag{Name: "accept", Usage: "the platform is right about the students `ID,...`, until their score or cell changes"},
 		),
-		Action: c.Action(verify),
+		Action: c.Action(inTurn(verify)),
 	}
 }
 
@@ -76,5 +79,20 @@ func sheetFlags() []cli.Flag {
 		},
 		&cli.StringFlag{Name: "column", Usage: "the `NAME` of the column of points (needed if several columns could be meant)"},
 		cmdflag.Toggle("scale", "convert the points to the sheet's maximum"),
+	}
+}
+
+// inTurn makes a subcommand wait for any other one that uses the same output folder. Each reads what the folder
+// remembers of the platform, and then acts on that.
+func inTurn(run func(*console.Console, *cli.Context) error) func(*console.Console, *cli.Context) error {
+	return func(c *console.Console, ctx *cli.Context) error {
+		results := ctx.String("results")
+		unlock, err := class.LockGrades(results)
+		if err != nil {
+			return exit.ClassError(err)
+		}
+		defer unlock()
+		defer setup.WatchConversion(c, results)()
+		return run(c, ctx)
 	}
 }

@@ -3,9 +3,7 @@ package gradescmd
 import (
 	"errors"
 	"fmt"
-	"os"
 	"slices"
-	"time"
 
 	"github.com/urfave/cli/v2"
 
@@ -31,13 +29,8 @@ type job struct {
 	download []byte // its content
 	filled   gradebook.Result
 
-	isStale  bool // the download was filled before, and is too old to be filled again
 	isStored bool // the output folder now remembers the sheet and its flags
 }
-
-// maxDownloadAge is how long a download may be filled again, as after a decision that precedes the upload. Later, the
-// file has probably been uploaded, and the platform may have newer grades.
-const maxDownloadAge = time.Hour
 
 // newJob reads the results and the sheet, and fills or verifies it in memory.
 func newJob(c *console.Console, ctx *cli.Context, maxArgs int) (*job, error) {
@@ -60,9 +53,6 @@ func newJob(c *console.Console, ctx *cli.Context, maxArgs int) (*job, error) {
 	}
 	if err := j.checkSomeRowMatches(); err != nil {
 		return nil, err
-	}
-	if info, err := os.Stat(j.sheet); err == nil && j.filled.IsDownload && j.book.HasFilled(j.download) {
-		j.isStale = info.Mode().IsRegular() && time.Since(info.ModTime()) > maxDownloadAge
 	}
 	return j, nil
 }
@@ -131,7 +121,7 @@ func (j *job) options() gradebook.Options {
 	}
 	return gradebook.Options{
 		Choices: choices(ctx), Column: ctx.String("column"), Last: last, OnlyChanges: ctx.Bool("write-changes"),
-		WasWritten: j.book.HasFilled(j.download),
+		WasWritten: j.book.HasFilled(j.download), Age: osfile.Age(j.sheet),
 	}
 }
 

@@ -10,7 +10,6 @@ import (
 	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/cmd/isrgrade/internal/exit"
-	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/planreport"
@@ -19,7 +18,6 @@ import (
 )
 
 func verify(c *console.Console, ctx *cli.Context) error {
-	defer setup.WatchConversion(c, ctx.String("results"))()
 	j, err := newJob(c, ctx, 0)
 	if err != nil {
 		return err
