@@ -110,3 +110,15 @@ func TestOnlyMoodlesWorksheetGetsATinyGradeForAZero(t *testing.T) {
 		}
 	}
 }
+
+func TestAllPointsFromAnEarlierRoundingAreCorrected(t *testing.T) {
+	const sheet = "ID,Lab (1)\n,3\n5,%s\n"
+	m, options := new(term), Options{Scale: true}
+	m.fill(t, fmt.Sprintf(sheet, ""), options, resultOf("5", 10000))
+	if got := m.fill(t, fmt.Sprintf(sheet, "3"), options, resultOf("5", 9999)); changesOf(got) != "5=2.99" {
+		t.Errorf("99.99 of 100 over 3 of 3: wrote %q; want 2.99", changesOf(got))
+	}
+	if got := m.fill(t, fmt.Sprintf(sheet, "2.99"), options, resultOf("5", 9999)); got.Same != 1 {
+		t.Errorf("2.99 of 3 does not agree with 99.99 of 100: %+v", got.Differences)
+	}
+}

@@ -20,7 +20,8 @@ func TestConvertedPointsAreRoundedToTheNearestHundredth(t *testing.T) {
 		{5000, "1.5"},
 		{5016, "1.5"},  // 1.5048
 		{5017, "1.51"}, // 1.5051
-		{9999, "3"},    // 2.9997
+		{9999, "2.99"}, // 2.9997, but points were lost
+		{10000, "3"},
 	} {
 		if filling := fill(t, sheet, "Grade", true, resultOf("7", test.score)); len(filling.Changes) != 1 || filling.Changes[0].New != test.want {
 			t.Errorf("%s of 100 are %+v; want %s of 3", test.score, filling.Changes, test.want)

@@ -138,7 +138,7 @@ func (p *planner) advise(it *Item) {
 	if !d.CanWrite && last.IsAbout(it.Grade) && !last.HasSameScores(p.acceptance(it)) {
 		d.WasAccepted, d.PlatformMayBeRight = true, true
 		for _, score := range last.Scores {
-			d.AcceptedScores = append(d.AcceptedScores, result.Scale(score, last.OutOf.Max(), p.Max))
+			d.AcceptedScores = append(d.AcceptedScores, result.ScaleScore(score, last.OutOf.Max(), p.Max, 0))
 		}
 		return
 	}

@@ -15,7 +15,7 @@ func (p *planner) findScores(it *Item) error {
 			return &MaximumError{OfPlatform: p.Max, OfResults: graded.MaxScore}
 		}
 		it.Scored = append(it.Scored, graded)
-		it.Scores = append(it.Scores, result.Scale(graded.Score(), graded.MaxScore, p.Max))
+		it.Scores = append(it.Scores, result.ScaleScore(graded.Score(), graded.MaxScore, p.Max, 0))
 	}
 	return nil
 }

@@ -30,11 +30,20 @@ func (g Grade) Agrees(score, outOf result.Points) bool {
 	if g.Points == nil {
 		return g.IsExcused()
 	}
-	// A score that is not of 100 has been rounded already, so the cell may be closer to the exact share than it is.
-	if outOf != result.Hundred && outOf > 0 && g.Max > 0 && result.SameShare(*g.Points, g.Max, score, outOf) {
+	// All points are not right for a score that lacks some, although they may be the nearest grade.
+	if score < outOf && g.Max > 0 && *g.Points >= g.Max {
+		return g.rounded(*g.Points) == g.rounded(result.ScaleScore(score, outOf, g.Max, 0))
+	}
+	return g.isNearest(score, outOf) || *g.Points == result.ScaleScore(score, outOf, g.Max, 0)
+}
+
+// isNearest reports whether the grade, which must have points, is as near to points out of outOf as it can be.
+func (g Grade) isNearest(points, outOf result.Points) bool {
+	// Points that are not of 100 have been rounded already, so the grade may be closer to the exact share than they are.
+	if outOf != result.Hundred && outOf > 0 && g.Max > 0 && result.SameShare(*g.Points, g.Max, points, outOf) {
 		return true
 	}
-	return g.rounded(*g.Points) == g.rounded(result.Scale(score, outOf, g.Max))
+	return g.rounded(*g.Points) == g.rounded(result.Scale(points, outOf, g.Max))
 }
 
 func (g Grade) rounded(points result.Points) result.Points {
@@ -48,7 +57,7 @@ func (g Grade) shows(earlier Grade) bool {
 	if g.Points == nil || earlier.Points == nil {
 		return g.Points == nil && earlier.Points == nil && g.Text == earlier.Text
 	}
-	return g.Agrees(*earlier.Points, earlier.Max)
+	return g.isNearest(*earlier.Points, earlier.Max)
 }
 
 // keeps reports whether g is an earlier grade that nobody has edited. When a column gets another maximum, a platform
