@@ -51,7 +51,10 @@ func (p Plan) withAbsent(given []Submission, commands map[string]decision.Record
 // exactly while the instructor has set points for that student. syncAbsent records a result for each new placeholder,
 // and returns m with the updated submissions.
 func (s *session) syncAbsent(m manifest.Manifest) (manifest.Manifest, error) {
-	kept := slices.DeleteFunc(slices.Clone(s.class), Submission.isAbsent)
+	// A shard from before release 3.0.0 may have placeholders. It keeps them, because the other shards have them too.
+	kept := slices.DeleteFunc(slices.Clone(s.class), func(e Submission) bool {
+		return e.isAbsent() && s.plan.Shard.IsWhole()
+	})
 	s.setClass(s.plan.withAbsent(kept, s.store.Commands))
 	for _, submission := range s.submissions {
 		if !submission.isAbsent() || s.hasResult(submission.ID) || slices.Contains(m.Ungraded, submission.ID) {

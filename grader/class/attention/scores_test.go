@@ -195,7 +195,8 @@ func TestWhichStudentsOfARunHaveNoResultOrNoUseForTheirDecision(t *testing.T) {
 		Ungraded:    []string{"ada"},
 	}
 	store := decision.Store{}.Clone()
-	for id, set := range map[string]decision.Adjustment{"ben": {Deduct: five}, "cy": {Deduct: five}, "dan": {Note: "ill"}} {
+	decided := map[string]decision.Adjustment{"ben": {Deduct: five}, "cy": {Deduct: five}, "dan": {Note: "ill"}}
+	for id, set := range decided {
 		store.Add(decision.Record{Kind: decision.Commanded, Student: students.Student{ID: id}, Adjustment: set})
 	}
 	got := IndexOf(m, store, nil).Notices

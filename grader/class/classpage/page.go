@@ -66,7 +66,7 @@ type indexView struct {
 	Attention        []concernView
 	Remarks          []string
 	Missing          []missingView
-	Overrides        []decisionView
+	Decisions        []decisionView
 	HasOutputFaults  bool // whether faults of output cost any submission points
 }
 
@@ -179,7 +179,7 @@ func newIndexView(frame webpage.Frame, index attention.Index) indexView {
 	view.Missing = missingViews(index)
 	view.Remarks = index.Remarks()
 	list := attention.NeedsAttention(index).ByStudent()
-	view.Attention, view.Overrides = concernViews(list, people), decisionViews(class, people)
+	view.Attention, view.Decisions = concernViews(list, people), decisionViews(class, people)
 	view.Median, view.MaxScore, view.Hidden = totals(class)
 	view.Confinement = strings.Join(confinements(class), ", ")
 	rows := rowViews(class, people, view.Stages)

@@ -19,7 +19,7 @@ type Adjustment struct {
 	OutOf    result.Total   `json:"out_of,omitzero"`   // the total that Points or Deduct is of; 100 for a percentage
 	Program  string         `json:"program,omitempty"` // the program to grade; see class.Submission.Choice
 	Note     string         `json:"note,omitempty"`
-	Reviewed bool           `json:"reviewed,omitempty"` // whether the instructor accepts the entries; it changes no grade
+	Reviewed bool           `json:"reviewed,omitempty"` // whether the instructor accepts the entries
 }
 
 // An Override is an entry of the key "overrides", with which grading.yaml changed a grade before release 3.0.0. It

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strings"
 
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
@@ -142,9 +143,9 @@ func (s State) DescribeConflicts(id string, total result.Total) string {
 	if len(s.Conflicts[id]) == 0 {
 		return ""
 	}
-	text := s.Commands[id].inWords(total) + " here"
+	parts := []string{s.Commands[id].inWords(total) + " here"}
 	for _, c := range s.Conflicts[id] {
-		text += ", but " + c.Does + " in " + c.From
+		parts = append(parts, c.Does+" in "+c.From)
 	}
-	return text
+	return strings.Join(parts, ", but ")
 }

@@ -1,0 +1,21 @@
+package class
+
+import (
+	"testing"
+
+	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/journal"
+	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/students"
+)
+
+// A merge refuses shards whose submissions differ, so a decision in one of them must not change those.
+func TestOnlyAnOldShardKeepsARowWithoutASubmissionOrPoints(t *testing.T) {
+	for shard, want := range map[manifest.Shard]int{{}: 0, {Index: 1, Count: 2}: 1, {Index: 2, Count: 2}: 1} {
+		run := manifest.Manifest{Shard: shard, Submissions: []students.Student{{ID: "gus"}}, Ungraded: []string{"gus"}}
+		s := storedSession(Plan{}, run, new(journal.Journal), decision.Store{}.Clone())
+		if run, err := s.syncAbsent(run); err != nil || len(run.Submissions) != want {
+			t.Errorf("shard %s: got %v and %v, want %d rows", shard, run.Submissions, err, want)
+		}
+	}
+}
