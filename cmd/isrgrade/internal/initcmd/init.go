@@ -32,7 +32,7 @@ func New(c *console.Console) *cli.Command {
 			"With --moodle, init logs in and takes the assignment's points. If the file exists, it only adds the address. " +
 			"Set MOODLE_TOKEN to log in without a terminal.\n\n" +
 			"Example: isrgrade init --track produce --points 20\n" +
-			"         isrgrade init --moodle \"https://example.edu/mod/assign/view.php?id=4\"",
+			"         isrgrade init --moodle \"https://my.example/mod/assign/view.php?id=4\"",
 		Flags: []cli.Flag{
 			cmdflag.Track(), cmdflag.Dialect(),
 			&cli.StringFlag{Name: "points", Usage: "the assignment is worth `N` points, and not 100"},

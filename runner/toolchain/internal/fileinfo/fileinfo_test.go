@@ -51,6 +51,17 @@ func TestHomesAndTemporaryFilesAreNeverReadableAsAWhole(t *testing.T) {
 	}
 }
 
+// The configuration folder may hold tokens, and a tool may be installed below it.
+func TestTheConfigurationFolderIsNeverExposedAsAWhole(t *testing.T) {
+	settings, err := os.UserConfigDir()
+	if err != nil {
+		t.Skip(err)
+	}
+	if !IsTooBroadToExpose(settings) || IsTooBroadToExpose(filepath.Join(settings, "nvm")) {
+		t.Errorf("want %s hidden, but not a tool's folder in it", settings)
+	}
+}
+
 // ~/.local also holds private data: keys, mail, histories.
 func TestToolInDotLocalExposesOnlyItsLibraries(t *testing.T) {
 	local := filepath.Join(t.TempDir(), ".local")
