@@ -33,11 +33,18 @@ func (s *Site) editForm(id int, edit func(*form)) {
 }
 
 // SetWorkflowState sets a student's state in the marking workflow, such as "inreview" or "released".
+// Moodle saves the grade of the newest attempt along with it, so this too can use up an attempt.
 func (s *Site) SetWorkflowState(id int, state string) {
 	defer s.lock()()
 	st := s.mustFind(id)
+	if st.locked || st.overridden {
+		return
+	}
 	st.workflow = state
-	s.passOnGrade(st)
+	s.updateGradebook(st, s.gradeOf(st, s.newest(s.ownerOf(st)).attempt))
+	if s.reopens(st, form{}) {
+		s.addAttempt(st)
+	}
 }
 
 // Reveal reveals the identities under blind marking, which passes the grades on to the gradebook.

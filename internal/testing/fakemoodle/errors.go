@@ -21,6 +21,8 @@ var (
 	errNoAssignment = &failure{"dml_missing_record_exception", "invalidrecord", "Can't find data record."}
 	errNoUser       = &failure{"dml_missing_record_exception", "invaliduser", "Invalid user"}
 	errParameter    = &failure{`core\exception\invalid_parameter_exception`, "invalidparameter", "Invalid parameter."}
+	errNoView       = &failure{`core\exception\required_capability_exception`, "nopermission", "No permission."}
+	errNoGradebook  = &failure{plainException, "nopermissiontoviewgrades", "Cannot view grades."}
 	errNoRights     = &failure{`core\exception\required_capability_exception`, "nopermissions", "No permission."}
 )
 

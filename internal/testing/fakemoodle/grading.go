@@ -17,6 +17,7 @@ type grade struct {
 	gradeKey
 	feedback
 	id, grader        int
+	isEmptied         bool // somebody has removed the grade, which Moodle stores as null and not as -1
 	created, modified time.Time
 }
 
@@ -50,7 +51,7 @@ func (s *Site) openForm(st *student, attempt, grader int) form {
 		attempt:    attempt,
 		workflow:   st.workflow,
 		applyToAll: true,
-		notify:     !s.settings.NoNotifications,
+		notify:     !s.settings.NoNotifications && !s.settings.Workflow,
 	}
 }
 
@@ -92,9 +93,13 @@ func (s *Site) saveForm(st *student, f form) {
 // stored even if the grade is locked or overridden.
 func (s *Site) applyForm(st *student, f form) bool {
 	g := s.gradeOf(st, f.attempt)
-	hadGrade := g.points != ""
+	hadGrade, isFrozen := g.points != "", s.isFrozen(st)
 	if !st.locked && !st.overridden {
-		g.points, st.workflow = f.points, f.workflow
+		st.workflow = f.workflow
+	}
+	if !isFrozen {
+		g.isEmptied = f.points == "" && (hadGrade || g.isEmptied)
+		g.points = f.points
 	}
 	edited := g.comment != f.comment || !maps.Equal(g.files, f.files)
 	g.comment, g.files = f.comment, maps.Clone(f.files)
@@ -106,6 +111,12 @@ func (s *Site) applyForm(st *student, f form) bool {
 	}
 	g.grader, g.modified = f.grader, s.timeAfter(g.modified)
 	return true
+}
+
+// isFrozen reports whether a student's grade cannot be changed.
+func (s *Site) isFrozen(st *student) bool {
+	isFinal := st.workflow == released || st.workflow == "readyforrelease"
+	return st.locked || st.overridden || s.settings.LocksReleased && isFinal
 }
 
 func (s *Site) reopens(st *student, f form) bool {

@@ -64,7 +64,8 @@ func (s *Site) allowedGroups(arguments) (any, *failure) {
 	for _, name := range names {
 		groups = append(groups, object{"id": s.groupID(name), "name": name, "description": "", "courseid": CourseID})
 	}
-	return object{"groups": groups, "canaccessallgroups": s.settings.Section == "", "warnings": []object{}}, nil
+	seesAll := s.settings.Section == "" && !s.settings.NoRights
+	return object{"groups": groups, "canaccessallgroups": seesAll, "warnings": []object{}}, nil
 }
 
 // assignments lists another assignment first, so that a client must look for its own.

@@ -14,17 +14,25 @@ func (s *Site) getGrades(args arguments) (any, *failure) {
 			continue
 		}
 		if g := s.grades[gradeKey{st.id, own.attempt}]; g != nil && int(unix(g.modified)) >= args.int("since") {
-			rows = append(rows, describeGrade(g))
+			row := describeGrade(g)
+			if g.isEmptied {
+				row["grade"] = ""
+			}
+			rows = append(rows, row)
 		}
 	}
 	return s.rowsOfAssignment(args, "grades", rows), nil
 }
 
 func describeGrade(g *grade) object {
-	return object{
+	row := object{
 		"id": g.id, "userid": g.user, "attemptnumber": g.attempt, "grader": g.grader,
 		"timecreated": unix(g.created), "timemodified": unix(g.modified), "grade": fixed(number(g.points), 5),
 	}
+	if g.isEmptied {
+		row["grade"] = nil
+	}
+	return row
 }
 
 // gradeItems returns the gradebook of one student, or with the user id 0 that of a group or of all.
@@ -34,7 +42,7 @@ func (s *Site) gradeItems(args arguments) (any, *failure) {
 	case args.int("courseid") != CourseID:
 		return nil, errNoAssignment
 	case s.settings.NoRights:
-		return nil, errNoRights
+		return nil, errNoGradebook
 	case failed != nil:
 		return nil, failed
 	}

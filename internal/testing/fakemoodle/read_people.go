@@ -8,7 +8,7 @@ import (
 // listParticipants gives a teacher of one section an empty list, unless she asks for that section.
 func (s *Site) listParticipants(args arguments) (any, *failure) {
 	if s.settings.NoRights {
-		return nil, errNoRights
+		return nil, errNoView
 	}
 	group := args.int("groupid")
 	if s.settings.Section != "" && group != s.groupID(s.settings.Section) {
@@ -77,7 +77,7 @@ func (s *Site) getParticipant(args arguments) (any, *failure) {
 	st := s.find(args.int("userid"))
 	switch {
 	case s.settings.NoRights:
-		return nil, errNoRights
+		return nil, errNoView
 	case st == nil || st.Suspended:
 		return nil, errNotInCourse
 	case s.filteredOut(st) || !s.inSight(st):

@@ -15,7 +15,7 @@ func (s *Site) getSubmissions(args arguments) (any, *failure) {
 	slices.SortFunc(newest, func(a, b *submission) int { return cmp.Compare(a.id, b.id) })
 	var rows []object
 	for _, sub := range newest {
-		if !args.selects(sub) {
+		if !args.selects(sub) || s.hidesRow(sub) {
 			continue
 		}
 		row := s.describeSubmission(sub)
@@ -23,6 +23,13 @@ func (s *Site) getSubmissions(args arguments) (any, *failure) {
 		rows = append(rows, row)
 	}
 	return s.rowsOfAssignment(args, "submissions", rows), nil
+}
+
+// hidesRow reports whether a submission is left out because its group has no members. With Teams, Moodle takes a
+// member's own submission for one of the students without a group.
+func (s *Site) hidesRow(sub *submission) bool {
+	isMember := func(st *student) bool { return s.groupID(st.Group) == sub.group }
+	return s.settings.Teams && !slices.ContainsFunc(s.students, isMember)
 }
 
 func (a arguments) selects(sub *submission) bool {
@@ -61,7 +68,7 @@ func (s *Site) submissionStatus(args arguments) (any, *failure) {
 		return nil, errNoUser
 	}
 	if s.settings.NoRights {
-		return nil, errNoRights
+		return nil, errNoView
 	}
 	reply := object{
 		"lastattempt":    s.lastAttempt(st),
@@ -80,11 +87,12 @@ func (s *Site) submissionStatus(args arguments) (any, *failure) {
 }
 
 func (s *Site) lastAttempt(st *student) object {
-	status := s.gradingStatus(st)
+	status, g := s.gradingStatus(st), s.newestGrade(st)
 	last := object{
 		"submissionsenabled": true, "locked": false, "canedit": false, "caneditowner": true, "cansubmit": false,
 		"submissiongroupmemberswhoneedtosubmit": []int{}, "usergroups": s.groupsOf(st), "timelimit": 0,
-		"blindmarking": s.blind(), "gradingstatus": status, "graded": status == "graded", "extensionduedate": nil,
+		"blindmarking": s.blind(), "extensionduedate": nil,
+		"gradingstatus": status, "graded": g != nil && g.points != "",
 	}
 	if st.hasFlags() {
 		last["extensionduedate"] = unix(st.Extension)
@@ -103,7 +111,11 @@ func (s *Site) lastAttempt(st *student) object {
 
 func (s *Site) describeAttempt(sub *submission) object {
 	row := s.describeSubmission(sub)
-	maps.Copy(row, object{"assignment": AssignmentID, "latest": bit(sub == s.latest(sub.owner))})
+	isLatest := sub == s.latest(sub.owner)
+	if sub.user == 0 && s.latest(sub.owner).status == "reopened" {
+		isLatest = sub.attempt == 0 // Moodle does not move the mark when it reopens a group's attempt.
+	}
+	maps.Copy(row, object{"assignment": AssignmentID, "latest": bit(isLatest)})
 	return row
 }
 

@@ -48,11 +48,13 @@ type Settings struct {
 	Attempts int  // the most attempts, or -1 for no limit
 	// Reopen says when a grade opens another attempt: "automatic" (the default if there are several), "manual",
 	// or "untilpass", which does so below Pass.
-	Reopen      string
-	Pass        float64
-	Blind       bool // see also [Site.Reveal]
-	Workflow    bool
-	LatePenalty float64 // the percentage of Max that the gradebook deducts for late work
+	Reopen   string
+	Pass     float64
+	Blind    bool // see also [Site.Reveal]
+	Workflow bool
+	// LocksReleased keeps a grade that is released, or ready for release, from being changed, as Moodle 5.3 does.
+	LocksReleased bool
+	LatePenalty   float64 // the percentage of Max that the gradebook deducts for late work
 
 	OnlineText      bool
 	NoFeedbackFiles bool

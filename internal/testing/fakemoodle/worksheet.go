@@ -46,10 +46,13 @@ func (s *Site) worksheetRow(st *student) (headers, cells []string) {
 	if g.points != "" {
 		points, graded = fixed(number(g.points), 2), formatDate(g.modified)
 	}
+	if g.isEmptied {
+		graded = formatDate(g.modified)
+	}
 	if sub.status != "new" {
 		handedIn = formatDate(sub.modified)
 	}
-	if st.locked || st.overridden {
+	if s.isFrozen(st) {
 		changeable = "No"
 	}
 	overrides := slices.ContainsFunc(s.students, func(other *student) bool { return !other.Due.IsZero() })
@@ -143,7 +146,7 @@ func (s *Site) UploadWorksheet(sheet []byte) error {
 }
 
 func (s *Site) importGrade(st *student, points, date string) {
-	if points == "" || !s.validGrade(points) || st.locked || st.overridden {
+	if points == "" || !s.validGrade(points) || s.isFrozen(st) {
 		return
 	}
 	inSheet, _ := time.Parse(sheetDate, date)

@@ -21,7 +21,7 @@ func (s *Site) submitGradingForm(args arguments) (any, *failure) {
 	}
 	attempt, _ := strconv.Atoi(fields.Get("attemptnumber"))
 	f := s.openForm(st, attempt, TeacherID)
-	if !st.locked && !st.overridden && !s.validGrade(fields.Get("grade")) {
+	if !s.isFrozen(st) && !s.validGrade(fields.Get("grade")) {
 		return warning("Form validation failed.", "couldnotsavegrade", "Could not save grade."), nil
 	}
 	s.fillForm(&f, st, fields)
