@@ -118,9 +118,9 @@ func (b *batch) manifest() manifest.Manifest {
 		PageShow: pageShow,
 		Feedback: string(s.plan.Feedback),
 
-		LastingShow:   s.plan.LastingShow,
-		Outdated:      b.outdated,
-		AcceptedTrack: cmp.Or(b.acceptedTrack, s.previous.AcceptedTrack),
+		PersistentShow: s.plan.PersistentShow,
+		Outdated:       b.outdated,
+		AcceptedTrack:  cmp.Or(b.acceptedTrack, s.previous.AcceptedTrack),
 
 		Out:          osfile.RealPath(s.plan.Out),
 		Folder:       s.plan.Folder,

@@ -35,7 +35,7 @@ func (s *classroom) runWithRoster() Report {
 	if err := errors.Join(err, findErr); err != nil {
 		s.t.Fatal(err)
 	}
-	Recall(s.plan.Out).AssignIDs(found.Submissions)
+	LoadState(s.plan.Out).AssignIDs(found.Submissions)
 	s.plan.Submissions = found.Submissions
 	s.plan.Folder = found.Folder
 	s.plan.Students = roster

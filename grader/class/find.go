@@ -19,12 +19,12 @@ const PlainLayout = intake.PlainLayout
 
 // Listing describes the submissions that [Find] found in a folder.
 type Listing struct {
-	Layout      string       // the platform that exported the folder, or PlainLayout if none was recognized
-	Folder      string       // the folder with the submissions: the given one or its only subfolder
-	Submissions []Submission // sorted by ID
-	Outputs     []string     // paths of the output folders of earlier runs, which were skipped
-	Typed       []Submission // students with nothing to grade, such as those who typed text on the platform's page
-	Notes       []string     // warnings for the instructor
+	Layout          string       // the platform that exported the folder, or PlainLayout if none was recognized
+	Folder          string       // the folder with the submissions: the given one or its only subfolder
+	Submissions     []Submission // sorted by ID
+	Outputs         []string     // paths of the output folders of earlier runs, which were skipped
+	TextSubmissions []Submission // students with nothing to grade, such as those who typed text on the platform's page
+	Notes           []string     // warnings for the instructor
 	// OneFolder reports whether the only submission is an ordinary folder. The user may have meant the
 	// items inside that folder to be the submissions.
 	OneFolder bool
@@ -67,7 +67,7 @@ func Find(dir string, except []string) (Listing, error) {
 	})
 	class := Listing{
 		Layout: found.Layout, Folder: found.Folder,
-		Submissions: submissionsOf(found.Submissions), Typed: submissionsOf(found.WithoutProgram),
+		Submissions: submissionsOf(found.Submissions), TextSubmissions: submissionsOf(found.WithoutProgram),
 		Notes: found.Notes, OneFolder: found.OneFolder, remove: found.Remove,
 	}
 	// intake.Find also calls the function above for folders inside submissions. Those are still graded, so

@@ -38,8 +38,8 @@ type Grades struct {
 	store  decision.Store
 	roster folder.Roster // the stored copy
 
-	// [Grades.FindUnseen] sets these: the work that the last run did not see, and who has typed text by now.
-	unseen   []decision.Work
+	// [Grades.FindUngraded] sets these: the work that the last run did not see, and who has typed text by now.
+	ungraded []decision.Work
 	typedNow []students.Person
 
 	newerRoster string // the sheet that was just read, if it is a newer copy of the roster
@@ -91,7 +91,8 @@ func (b Grades) History(name string) (students.Person, []string, error) {
 
 // find looks up a student by id, name or email address, in the same way as [RecordDecision].
 func (b Grades) find(name string) (students.Student, error) {
-	plan := Plan{Submissions: fromStored(b.run.Submissions), Roster: b.run.Roster, Students: Recall(b.out).storedRoster()}
+	plan := Plan{Submissions: fromStored(b.run.Submissions), Roster: b.run.Roster}
+	plan.Students = LoadState(b.out).storedRoster()
 	found, err := findStudents([]string{name}, b.run, b.store, plan)
 	if err != nil {
 		return students.Student{}, err

@@ -20,7 +20,7 @@ import (
 
 // Class returns the assessments, and what else the output folder knows of the students' work.
 func (b Grades) Class() gradeplan.ClassWork {
-	missing := Recall(b.out).storedRoster().listed().Missing(b.run.Roster)
+	missing := LoadState(b.out).storedRoster().listed().Missing(b.run.Roster)
 	return gradeplan.ClassWork{
 		Results: b.Results, Ungraded: b.Ungraded, InOtherShards: b.InOtherShards(), Unseen: b.ungradedWork(),
 		NoProgram: slices.Concat(b.typedNow, b.HandedInNoProgram()), Gone: b.Gone, Missing: missing,
@@ -114,7 +114,7 @@ func (b *Grades) remember(sheet decision.Sheet, tracks report.Tracks) error {
 		return nil
 	}
 	if sheet.Last != nil && len(sheet.Last.Files) == 1 {
-		b.newerRoster = Recall(b.out).ifNewerRoster(lastSheets(b.out, *sheet.Last)[0])
+		b.newerRoster = LoadState(b.out).ifNewerRoster(lastSheets(b.out, *sheet.Last)[0])
 	}
 	done, err := edit(b.out, tracks, func(s *session, m manifest.Manifest) (manifest.Manifest, error) {
 		// Apply the sheet to the stored state again, because another command may have changed that state since b was read.

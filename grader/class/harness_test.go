@@ -186,7 +186,7 @@ func (s *classroom) tryRun(ctx context.Context) (Report, error) {
 	if err != nil {
 		s.t.Fatal(err)
 	}
-	Recall(s.plan.Out).AssignIDs(found.Submissions)
+	LoadState(s.plan.Out).AssignIDs(found.Submissions)
 	s.plan.Submissions, s.plan.Folder = found.Submissions, found.Folder
 	return Run(ctx, s.plan)
 }

@@ -60,7 +60,7 @@ func (c heldClass) refuse(dir, name, text string, why error) {
 func (c heldClass) outcome() string {
 	sheet, sheetErr := gradebook.Read("sheet.csv", []byte(heldSheet))
 	book, err := ReadGrades(c.plan.Out)
-	c.must(errors.Join(sheetErr, err, book.FindUnseen(nil)))
+	c.must(errors.Join(sheetErr, err, book.FindUngraded(nil)))
 	filled, fillErr := book.FillSheet(sheet, gradebook.Options{ZeroMissing: true})
 	verified, err := book.FillSheet(sheet, gradebook.Options{Verify: true})
 	c.must(errors.Join(fillErr, err, book.RememberPreview(filled, findTrack)))

@@ -45,7 +45,8 @@ func (m *historyModel) check(r *rapid.T, done Report) {
 			now = m.last[id]
 		}
 		_, hasRow := m.class.results()[id]
-		if m.ungraded[id] = !hasRow && slices.Contains(Recall(m.class.plan.Out).previous.Ungraded, id); m.ungraded[id] {
+		m.ungraded[id] = !hasRow && slices.Contains(LoadState(m.class.plan.Out).previous.Ungraded, id)
+		if m.ungraded[id] {
 			if all[id] = m.last[id]; !isListed(list, "without a current result", id) && m.commands[id].order == 0 {
 				r.Fatalf("%s has no result, and is not listed: %v", id, list)
 			}

@@ -169,8 +169,8 @@ func (m *historyModel) plan(r *rapid.T, out string, config bool) Plan {
 	if err != nil {
 		r.Fatal(err)
 	}
-	plan, memory, suite := m.class.plan, Recall(out), m.file.suite
-	memory.AssignIDs(found.Submissions)
+	plan, state, suite := m.class.plan, LoadState(out), m.file.suite
+	state.AssignIDs(found.Submissions)
 	plan.Out = out
 	plan.Submissions = found.Submissions
 	plan.Folder = found.Folder
@@ -178,7 +178,7 @@ func (m *historyModel) plan(r *rapid.T, out string, config bool) Plan {
 	plan.SettingsKept = !config
 	plan.Roster = plan.Students.Join(plan.Submissions)
 	if !config {
-		err = json.Unmarshal(memory.Settings(), &suite)
+		err = json.Unmarshal(state.Settings(), &suite)
 	}
 	if err != nil {
 		r.Fatal(err)

@@ -208,7 +208,7 @@ func (m *historyModel) paste(r *rapid.T) {
 	before := m.class.results()
 	for _, concern := range list {
 		for _, entry := range concern.Entries {
-			if !entry.Stays {
+			if !entry.NotDismissible {
 				m.decide(r, entry.ID, Request{IDs: []string{entry.ID}, Adjustment: decision.Adjustment{Reviewed: true}})
 			}
 		}

@@ -18,7 +18,7 @@ import (
 
 // AssignIDs gives each submission its permanent id, and sorts them by it. Call it once, before the roster is
 // matched with the submissions.
-func (m *Memory) AssignIDs(submissions []Submission) {
+func (m *StoredState) AssignIDs(submissions []Submission) {
 	changed := m.changedIDs(submissions)
 	if len(changed) == 0 {
 		return
@@ -34,7 +34,7 @@ func (m *Memory) AssignIDs(submissions []Submission) {
 }
 
 // changedIDs returns the permanent id of each submission that has another one now, by the latter.
-func (m *Memory) changedIDs(submissions []Submission) map[string]string {
+func (m *StoredState) changedIDs(submissions []Submission) map[string]string {
 	known := slices.DeleteFunc(slices.Concat(m.previous.Submissions, m.previous.Gone), students.Student.IsAbsent)
 	permanent, isTaken := map[string]string{}, map[string]bool{}
 	assign := func(e Submission, id string) {

@@ -35,7 +35,7 @@ func lastSheets(out string, last decision.LastSheets) (paths []string) {
 	if paths != nil {
 		return paths
 	}
-	if roster := Recall(out).roster; readDownload(roster.File, roster.Content) != nil {
+	if roster := LoadState(out).roster; readDownload(roster.File, roster.Content) != nil {
 		return []string{shortPath(roster.File)}
 	}
 	return nil

@@ -46,7 +46,7 @@ func Merge(folders []string, out string, show result.Show, tracks report.Tracks)
 			return err
 		}
 		if show != "" {
-			merged.Run.LastingShow = merged.Run.Show
+			merged.Run.PersistentShow = merged.Run.Show
 			merged.Run.Show, merged.Run.PageShow = show, nil
 		}
 		lastTime := u.session.previous.Time
@@ -87,7 +87,7 @@ func mergeInto(w *folder.Writer, classes []merge.FolderSet, tracks report.Tracks
 func (s *session) afterMerge(merged *merge.Merger) *session {
 	m := merged.Run
 	plan := s.plan.ofRun(m)
-	plan.Students, plan.SettingsKept = Recall(merged.Settings.Path).storedRoster(), merged.Settings.Path == plan.Out
+	plan.Students, plan.SettingsKept = LoadState(merged.Settings.Path).storedRoster(), merged.Settings.Path == plan.Out
 	plan.Feedback = cmp.Or(pages.Platform(m.Feedback), pages.RememberedFeedback(plan.Out, s.previous))
 	next := newSession(plan, s.journal, s.previous, merged.Store)
 	next.writer, next.stamp, next.arrived = s.writer, s.stamp, merged.Arrived

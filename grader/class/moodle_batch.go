@@ -19,7 +19,9 @@ import (
 // This file has what a run needs to grade the mirror of a Moodle assignment, and to go back from that to downloads.
 
 // CheckMoodle returns a *refusal.Error if the output folder belongs to another assignment than the one at address.
-func (m *Memory) CheckMoodle(address string) error { return m.previous.CheckMoodle(m.out, address) }
+func (m *StoredState) CheckMoodle(address string) error {
+	return m.previous.CheckMoodle(m.out, address)
+}
 
 // UpdateMirror downloads what is new in Moodle into the mirror of the output folder out. [Find] reads the mirror.
 func UpdateMirror(ctx context.Context, out string, from mirror.Source) error {
@@ -50,7 +52,8 @@ func findInMirror(dir string) (Listing, error) {
 	return found, nil
 }
 
-// MirrorRoster takes the place of [Memory.Roster] and [Memory.JoinRoster] for a mirror, which needs no matching.
+// MirrorRoster takes the place of [StoredState.Roster] and [StoredState.JoinRoster] for a mirror, which needs no
+// matching.
 func (c Listing) MirrorRoster() (*Roster, *students.RosterGaps, error) {
 	roster, err := ReadRoster(filepath.Join(c.Folder, mirror.RosterFile))
 	return roster, &c.Mirror.Gaps, err
@@ -94,7 +97,7 @@ func (s *session) forgetWorksheets() {
 // LinkDownload gives the submissions of Moodle's download the ids that they got from the web service, where those
 // differ. A student who had no participant number then is recognized by the email address in the roster, which may be
 // nil. The error is a *refusal.Error if a new submission may be that of a student who is not recognized.
-func (m *Memory) LinkDownload(found Listing, roster *Roster) error {
+func (m *StoredState) LinkDownload(found Listing, roster *Roster) error {
 	if m.previous.Moodle == "" || found.Mirror != nil {
 		return nil
 	}

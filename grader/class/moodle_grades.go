@@ -41,7 +41,7 @@ func (b Grades) MoodleStudents(live *moodle.Class) (map[int64]MoodleStudent, err
 			}
 		}
 	}
-	absentID := absentIDFunc(b.run.Submissions, Recall(b.out).storedRoster().listed().Missing(b.run.Roster))
+	absentID := absentIDFunc(b.run.Submissions, LoadState(b.out).storedRoster().listed().Missing(b.run.Roster))
 	all := map[int64]MoodleStudent{}
 	for user, person := range (mirror.Earlier{Rows: b.store.Rows}).People(live) {
 		student := MoodleStudent{Student: person.Student()}

@@ -58,7 +58,7 @@ func (b *batch) showSettings() (result.Show, map[string]result.Show) {
 	}
 	class := s.previous.Show
 	if class.RevealsInput() { // The key may have been removed since.
-		class = cmp.Or(s.plan.LastingShow, class)
+		class = cmp.Or(s.plan.PersistentShow, class)
 	}
 	pages := map[string]result.Show{}
 	maps.Copy(pages, s.previous.PageShow)

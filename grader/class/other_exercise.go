@@ -99,7 +99,7 @@ func (s *session) mostlyOtherExercise() (*OtherExerciseError, error) {
 
 // UndoMistakenRun undoes an interrupted run in the output folder out, unless its results show that it was for the right
 // assignment. Otherwise the files of another assignment would count as the students' newest work, and its flags would
-// be remembered. Call it before [Recall]. A run that has graded no program yet loses nothing by this.
+// be remembered. Call it before [LoadState]. A run that has graded no program yet loses nothing by this.
 func UndoMistakenRun(out string) error {
 	if out == "" || !folder.Folder(out).HasCheckpoint() {
 		return nil

@@ -89,7 +89,7 @@ func TestAFinishedRunIsNeverUndone(t *testing.T) {
 	t.Parallel()
 	s := newClassroom(t, map[string]string{"notes.txt": "no program"})
 	s.run()
-	if err := UndoMistakenRun(s.plan.Out); err != nil || !Recall(s.plan.Out).HasRun() {
+	if err := UndoMistakenRun(s.plan.Out); err != nil || !LoadState(s.plan.Out).HasRun() {
 		t.Errorf("the run is gone (%v)", err)
 	}
 }

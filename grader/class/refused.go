@@ -67,7 +67,7 @@ func (b Grades) workOf(refusal Refusal) (folder string, seen []decision.Work) {
 		return "", nil
 	}
 	folder = osfile.AbsPath(found.Folder)
-	return folder, b.unseenAmong(found.Submissions, folder)
+	return folder, b.ungradedAmong(found.Submissions, folder)
 }
 
 // addRefused stores work in place of an earlier record of it, unless it is known to be old.

@@ -46,7 +46,8 @@ func reopen(w *folder.Writer, tracks report.Tracks) (*session, manifest.Manifest
 	if err != nil {
 		return nil, m, err
 	}
-	plan := Plan{Out: out, Tracks: tracks, Feedback: pages.RememberedFeedback(out, m), Students: Recall(out).storedRoster()}
+	plan := Plan{Out: out, Tracks: tracks, Feedback: pages.RememberedFeedback(out, m)}
+	plan.Students = LoadState(out).storedRoster()
 	s := storedSession(plan, m, w.Journal, state.Store)
 	s.writer = w
 	m, err = s.syncAbsent(m)

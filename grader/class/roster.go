@@ -74,7 +74,7 @@ func (r *Roster) Join(submissions []Submission) *students.RosterGaps {
 
 // JoinRoster is like [Roster.Join], and adds a note on which columns were read if the roster lacks names or ids. It
 // returns an *inputfile.Error if the roster has no column of ids, or is new and has no header row.
-func (m *Memory) JoinRoster(r *Roster, submissions []Submission) (*students.RosterGaps, error) {
+func (m *StoredState) JoinRoster(r *Roster, submissions []Submission) (*students.RosterGaps, error) {
 	gaps := r.Join(submissions)
 	if err := r.list.CheckHeader(toStored(submissions)); err != nil {
 		if !bytes.Equal(r.source.Content, m.roster.Content) {

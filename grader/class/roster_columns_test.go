@@ -20,12 +20,12 @@ func joinFiles(t *testing.T, text string, files ...string) (*students.RosterGaps
 		student := students.Student{ID: strings.TrimSuffix(file, ".c"), Program: file}
 		submissions = append(submissions, Submission{Student: student})
 	}
-	memory := new(Memory)
-	gaps, err := memory.JoinRoster(roster, submissions)
+	state := new(StoredState)
+	gaps, err := state.JoinRoster(roster, submissions)
 	if err != nil {
 		return gaps, err.Error()
 	}
-	return gaps, strings.Join(memory.Notes, "\n")
+	return gaps, strings.Join(state.Notes, "\n")
 }
 
 func TestTheColumnsOfARosterAreFoundAndNamed(t *testing.T) {
@@ -69,12 +69,12 @@ func TestAStoredRosterOpensWithoutAHeaderRow(t *testing.T) {
 		t.Fatal(err)
 	}
 	submissions := fromStored([]students.Student{{ID: "40018", Program: "40018.c"}})
-	if _, err := new(Memory).JoinRoster(roster, submissions); err == nil {
+	if _, err := new(StoredState).JoinRoster(roster, submissions); err == nil {
 		t.Error("the roster is accepted as a new one")
 	}
-	memory := &Memory{roster: *roster.source}
-	_, err = memory.JoinRoster(roster, submissions)
-	if notes := strings.Join(memory.Notes, "\n"); err != nil || !strings.Contains(notes, "no header row") {
+	state := &StoredState{roster: *roster.source}
+	_, err = state.JoinRoster(roster, submissions)
+	if notes := strings.Join(state.Notes, "\n"); err != nil || !strings.Contains(notes, "no header row") {
 		t.Errorf("got the error %v and the notes %q; want only a note on the header", err, notes)
 	}
 }

@@ -35,8 +35,8 @@ type Plan struct {
 	// Show says how much the reports reveal of hidden cases. If [Plan.Only] is set, it applies only to
 	// the pages of the selected submissions.
 	Show result.Show
-	// LastingShow takes the place of a Show that reveals hidden cases once the run is over. If it is "", Show lasts.
-	LastingShow result.Show
+	// PersistentShow takes the place of a Show that reveals hidden cases once the run is over. If it is "", Show lasts.
+	PersistentShow result.Show
 
 	Shard   manifest.Shard // the part of the class that this machine grades
 	Only    []string       // the submissions to grade, by id or unique name; empty means all
@@ -45,8 +45,8 @@ type Plan struct {
 	// Students is the roster, which is stored in the output folder; nil for none.
 	Students *Roster
 	// Settings holds the options of Plan.Grading in an encoding that the caller chooses. It is stored in the output folder,
-	// and [Memory.Settings] returns it to a later run. SettingsKept is set if this run reuses the stored settings, because
-	// the user gave none.
+	// and [StoredState.Settings] returns it to a later run. SettingsKept is set if this run reuses the stored settings,
+	// because the user gave none.
 	Settings     []byte
 	SettingsKept bool
 	Stated       manifest.Stated // the value of each setting, and which ones the user gave explicitly

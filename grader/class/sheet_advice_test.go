@@ -35,7 +35,7 @@ func (m *platformModel) followAdvice(r *rapid.T) {
 func (m *platformModel) follow(r *rapid.T, section int, differences []planreport.Difference, replace bool) {
 	for _, d := range differences {
 		_, isWaiting := m.waiting[d.ID]
-		stays := slices.ContainsFunc(d.Hold, func(e attention.AttentionEntry) bool { return e.Stays })
+		stays := slices.ContainsFunc(d.Hold, func(e attention.AttentionEntry) bool { return e.NotDismissible })
 		switch {
 		case d.Hold != nil && !stays && !isWaiting: // the new download had no new files
 			m.class.decide(Request{IDs: []string{d.ID}, Adjustment: decision.Adjustment{Reviewed: true}})

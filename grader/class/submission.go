@@ -20,7 +20,7 @@ type Submission struct {
 	// keptContent is the digest of the files that the last run graded, if the submission stands for those; see
 	// unselected.go.
 	keptContent  string
-	whyNoProgram string // in Listing.Typed, why there is nothing to grade; "" if the student only typed text
+	whyNoProgram string // in Listing.TextSubmissions, why there is nothing to grade; "" if the student only typed text
 }
 
 // PlatformSaysLate is the value of Submission.Late for a submission that the platform marks as late.

@@ -144,7 +144,7 @@ func (m *termModel) nextAssignment() {
 func (m *termModel) open() *moodleTerm {
 	book, err := ReadGrades(m.class.plan.Out)
 	m.must(err)
-	m.must(book.FindUnseen(nil))
+	m.must(book.FindUngraded(nil))
 	return &moodleTerm{m, book}
 }
 
@@ -296,8 +296,8 @@ func TestSampledFreshDownloadsNeedNoDecision(t *testing.T) {
 				m.Fatalf("verify lists %d students", open)
 			}
 		}
-		if unseen := m.open().book.unseen; unseen != nil {
-			m.Errorf("after a batch, this work is unseen: %+v", unseen)
+		if ungraded := m.open().book.ungraded; ungraded != nil {
+			m.Errorf("after a batch, this work is ungraded: %+v", ungraded)
 		}
 		m.nextAssignment()
 	})

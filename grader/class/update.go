@@ -54,7 +54,7 @@ func (u *update) observeRoster() error {
 		u.olderRoster = older.Error()
 		return nil
 	}
-	last := Recall(s.plan.Out).storedRoster().stored()
+	last := LoadState(s.plan.Out).storedRoster().stored()
 	if err != nil || last != nil && bytes.Equal(last.Content, roster.source.Content) && s.store.Rows != nil {
 		return err
 	}

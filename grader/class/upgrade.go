@@ -38,7 +38,7 @@ func readState(out string) (folder.State, error) {
 // ReadDecisions returns the decisions that an output folder has stored, and the students whom it knows.
 func ReadDecisions(out string) (decision.Store, students.Directory, error) {
 	state, err := readState(out)
-	missing := Recall(out).storedRoster().missingSubmissions(state.Run.Roster)
+	missing := LoadState(out).storedRoster().missingSubmissions(state.Run.Roster)
 	return state.Store, students.NewDirectory(state.Run.Known(state.Store, toStored(missing))), err
 }
 

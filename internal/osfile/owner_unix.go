@@ -9,9 +9,9 @@ import (
 	"syscall"
 )
 
-// IsForeign reports whether a file, or the symbolic link to it, belongs to another user who is not known to be of the
-// same team. A team's folder has the setgid bit, and only its group can write to it.
-func IsForeign(path string) bool {
+// HasOtherOwner reports whether a file, or the symbolic link to it, belongs to another user who is not known to be of
+// the same team. A team's folder has the setgid bit, and only its group can write to it.
+func HasOtherOwner(path string) bool {
 	const writableByAll = 0o002
 	dir, err := os.Stat(filepath.Dir(path))
 	if err == nil && dir.Mode()&(fs.ModeSetgid|writableByAll) == fs.ModeSetgid {

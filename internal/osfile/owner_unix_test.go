@@ -23,7 +23,7 @@ func foreignFile(dir string) (string, error) {
 	return path, os.Chown(path, 1, -1)
 }
 
-func TestWhichFileIsForeign(t *testing.T) {
+func TestWhichFileHasAnotherOwner(t *testing.T) {
 	for _, test := range []struct {
 		folder string
 		mode   fs.FileMode
@@ -40,8 +40,8 @@ func TestWhichFileIsForeign(t *testing.T) {
 			if err := errors.Join(err, os.WriteFile(own, nil, 0o600), os.Chmod(dir, test.mode)); err != nil {
 				t.Fatal(err)
 			}
-			if IsForeign(foreign) != test.want || IsForeign(own) {
-				t.Errorf("another user's file is foreign: %t; the user's own: %t", IsForeign(foreign), IsForeign(own))
+			if HasOtherOwner(foreign) != test.want || HasOtherOwner(own) {
+				t.Errorf("another user's file: %t; the user's own: %t", HasOtherOwner(foreign), HasOtherOwner(own))
 			}
 		})
 	}

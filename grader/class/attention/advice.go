@@ -22,7 +22,7 @@ func (c Concern) Lines() []AttentionEntry {
 			lines = append(lines, e)
 		}
 		shared := fmt.Sprintf("for these %d: %s", len(group), group[0].Advice)
-		lines = append(lines, AttentionEntry{Text: shared, Stays: true})
+		lines = append(lines, AttentionEntry{Text: shared, NotDismissible: true})
 	}
 	return lines
 }
@@ -62,7 +62,7 @@ func (a Attention) ByStudent() Attention {
 			main.IsOneOfSeveral = main.IsOneOfSeveral || e.IsOneOfSeveral
 			main.WithoutHidden = cmp.Or(main.WithoutHidden, e.WithoutHidden)
 			main.Also += wording.JoinWith(": ", "also", concern.Title, e.Reason) + "\n"
-			main.Stays = main.Stays && e.Stays
+			main.NotDismissible = main.NotDismissible && e.NotDismissible
 			main.Offer = cmp.Or(main.Offer, e.Offer)
 			main.CanUndo, main.CanDeduct, main.CanZero = main.CanUndo || e.CanUndo, main.CanDeduct || e.CanDeduct, main.CanZero || e.CanZero
 		}

@@ -9,7 +9,7 @@ import (
 func TestAHeadingHasOneCommandAndEachAdviceOnce(t *testing.T) {
 	entry := func(id, student, problem, advice string) AttentionEntry {
 		m := decision.Message{Student: student, Problem: problem, Advice: advice}
-		return AttentionEntry{ID: id, Message: m, Text: m.Line(), Stays: id == "b"}
+		return AttentionEntry{ID: id, Message: m, Text: m.Line(), NotDismissible: id == "b"}
 	}
 	concern := Concern{Entries: []AttentionEntry{
 		entry("a", "a", "one", "do this"), entry("b", "b", "two", "do that"),

@@ -31,8 +31,8 @@ type AttentionEntry struct {
 	Text string // the whole line, made from Message
 	Kind Kind
 	decision.Message
-	Stays   bool // whether the entry stays on the list whatever the instructor decides
-	CanUndo bool // whether the entry warns about a decision that "decide --undo" can remove
+	NotDismissible bool `json:"Stays"` // whether it stays on the list whatever the instructor decides
+	CanUndo        bool // whether the entry warns about a decision that "decide --undo" can remove
 	// HidesWork is set if points for a student without a submission count in place of work that has arrived since.
 	HidesWork bool
 	// WithoutHidden is the id of the exercise, if the program may have memorized the answers and no hidden case counts.
@@ -94,7 +94,7 @@ func needsAttention(class Index, isFilling bool) Attention {
 	for _, t := range allTopics() {
 		entries := byKind[t.kind]
 		for _, text := range ofClass[t.kind] {
-			entries = append(entries, AttentionEntry{Kind: t.kind, Text: text, Stays: true})
+			entries = append(entries, AttentionEntry{Kind: t.kind, Text: text, NotDismissible: true})
 		}
 		if len(entries) > 0 {
 			list = append(list, Concern{t.title, entries})

@@ -58,7 +58,7 @@ func lines(list Attention) []string {
 	for _, concern := range list {
 		for _, entry := range concern.Entries {
 			line := concern.Title + " | " + entry.Text
-			if entry.Stays {
+			if entry.NotDismissible {
 				line += " | stays"
 			}
 			all = append(all, line)
@@ -186,7 +186,7 @@ func TestAnEntryOffersTheCommandThatSettlesIt(t *testing.T) {
 		want  string
 	}{
 		{"The command keeps the score as it is.", AttentionEntry{ID: "ada"}, "isrgrade decide graded ada --accept"},
-		{"An entry that stays has no command.", AttentionEntry{ID: "ada", Stays: true}, ""},
+		{"An entry that stays has no command.", AttentionEntry{ID: "ada", NotDismissible: true}, ""},
 		{"A doubtful decision can be accepted.",
 			AttentionEntry{ID: "ada", CanUndo: true}, "isrgrade decide graded ada --accept"},
 		{"An id is quoted for the shell.", AttentionEntry{ID: "a; b"}, "isrgrade decide graded 'a; b' --accept"},

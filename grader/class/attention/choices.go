@@ -115,11 +115,11 @@ func (c Concern) acceptChoices(out string) []Choice {
 	c.Entries = lists.Filter(c.Entries, func(e AttentionEntry) bool { return !isOneOfSeveral[e.ID] })
 	hiding := c.idsWhere(func(e AttentionEntry) bool { return e.HidesWork })
 	lead := ""
-	if hiding != nil && c.idsWhere(func(e AttentionEntry) bool { return !e.HidesWork && !e.Stays }) != nil {
+	if hiding != nil && c.idsWhere(func(e AttentionEntry) bool { return !e.HidesWork && !e.NotDismissible }) != nil {
 		c.Entries = slices.DeleteFunc(slices.Clone(c.Entries), func(e AttentionEntry) bool { return e.HidesWork })
 		lead = "for the others, " // or it would read as a second choice for the same students
 	}
-	accept := DecideCommand(out, "--accept", c.idsWhere(func(e AttentionEntry) bool { return !e.Stays })...)
+	accept := DecideCommand(out, "--accept", c.idsWhere(func(e AttentionEntry) bool { return !e.NotDismissible })...)
 	if accept == "" {
 		return nil
 	}
@@ -143,7 +143,7 @@ const maxScoresInChoice = 10
 func (c Concern) effectOfAccepting() string {
 	var scores, byStudent []string
 	for _, e := range c.Entries {
-		if !e.Stays {
+		if !e.NotDismissible {
 			scores = append(scores, e.Score)
 			byStudent = append(byStudent, cmp.Or(e.Score, "none")+" for "+e.ID)
 		}
@@ -168,8 +168,8 @@ func (c Concern) effectOfAccepting() string {
 
 // effectOfNoGrade is [Concern.effectOfAccepting] for students without a submission.
 func (c Concern) effectOfNoGrade() string {
-	open := c.idsWhere(func(e AttentionEntry) bool { return !e.Stays })
-	zeroed := c.idsWhere(func(e AttentionEntry) bool { return !e.Stays && e.CanZero })
+	open := c.idsWhere(func(e AttentionEntry) bool { return !e.NotDismissible })
+	zeroed := c.idsWhere(func(e AttentionEntry) bool { return !e.NotDismissible && e.CanZero })
 	switch len(zeroed) {
 	case 0:
 		return "to leave the grade as it is:"

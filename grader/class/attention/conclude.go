@@ -115,7 +115,7 @@ func (r StudentRecord) outcome() decision.Outcome {
 func (r StudentRecord) withChoices(q Question) Question {
 	isAboutDecision := q.Kind == outdated || q.Kind == missingProgram || q.Kind == unusedDecision
 	q.ID = r.ID
-	q.Stays = q.key == ""
+	q.NotDismissible = q.key == ""
 	q.Text = q.Line()
 	if r.Result != nil && r.Result.HasScore() {
 		q.Score = r.Result.Score.String()

@@ -41,7 +41,7 @@ func (h Hold) Choices(out string) []Choice { return Concern{Entries: h}.Choices(
 // HasNothingToAccept reports whether the platform shows a submission of a student who has no score. No decision ends
 // that hold, but accepting the student's row in the sheet does.
 func (h Hold) HasNothingToAccept() bool {
-	return slices.ContainsFunc(h, func(e AttentionEntry) bool { return e.Kind == notDownloaded && e.Stays })
+	return slices.ContainsFunc(h, func(e AttentionEntry) bool { return e.Kind == notDownloaded && e.NotDismissible })
 }
 
 // Holds returns the hold of each student who has one, by id.

@@ -104,7 +104,7 @@ func entriesWithoutEffect(m manifest.Manifest, store decision.Store) []decision.
 	for _, student := range m.Submissions {
 		switch wanted := store.Commands[student.ID].Adjustment.Program; {
 		case m.IsPending(student.ID, wanted):
-			add(decision.Entry{Kind: decision.KindPendingProgram, ID: student.ID, Detail: wanted, Stays: true},
+			add(decision.Entry{Kind: decision.KindPendingProgram, ID: student.ID, Detail: wanted, NotDismissible: true},
 				"run batch to grade "+cmp.Or(wanted, "the program that isrgrade chooses"))
 		case wanted != "" && student.Choice == "":
 			add(decision.Entry{Kind: decision.KindMissingProgram, ID: student.ID, Detail: wanted}, wanted)

@@ -7,7 +7,7 @@ import (
 )
 
 func TestOneEntryOfAStudentHasTheChoicesOfAll(t *testing.T) {
-	plain := AttentionEntry{ID: "ada", Stays: true}
+	plain := AttentionEntry{ID: "ada", NotDismissible: true}
 	special := AttentionEntry{
 		ID: "ada", HidesWork: true, IsOneOfSeveral: true, CanUndo: true, CanDeduct: true, CanZero: true,
 	}
@@ -66,7 +66,10 @@ func TestWhatAcceptingIsSaidToDo(t *testing.T) {
 		{[]AttentionEntry{{Kind: outdated}}, "give no score"},
 		{[]AttentionEntry{{Kind: missing}}, "leave the grade as it is"},
 		{[]AttentionEntry{{Kind: emptyRow, CanZero: true}}, "leave the grade empty"},
-		{[]AttentionEntry{{Kind: emptyRow, CanZero: true, Stays: true}, {Kind: emptyRow}}, "leave the grade as it is"},
+		{
+			[]AttentionEntry{{Kind: emptyRow, CanZero: true, NotDismissible: true}, {Kind: emptyRow}},
+			"leave the grade as it is",
+		},
 	} {
 		for i := range test.entries {
 			test.entries[i].ID = []string{"ada", "ben"}[i]
@@ -86,7 +89,7 @@ func TestWorkThatPointsHideIsNotAcceptedAlongWithOthers(t *testing.T) {
 	}{
 		{"Ben has an ordinary entry", AttentionEntry{ID: "ben"}, "ben"},
 		{"his points hide work too", AttentionEntry{ID: "ben", HidesWork: true}, "ada ben"},
-		{"his entry cannot be accepted", AttentionEntry{ID: "ben", Stays: true}, "ada"},
+		{"his entry cannot be accepted", AttentionEntry{ID: "ben", NotDismissible: true}, "ada"},
 	} {
 		got := Concern{Entries: []AttentionEntry{ada, test.other}}.acceptChoices("out")
 		if len(got) != 2 || got[1].Command != "isrgrade decide out "+test.want+" --accept" {

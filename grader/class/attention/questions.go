@@ -223,7 +223,7 @@ func askMissing(r StudentRecord) []Question {
 	isKnown := ofKind(decision.KindNoSubmission)(r) != nil || len(r.Rows) == 1 && r.Rows[0].Grade.IsZero()
 	if r.isHandedIn() { // those may be from before the student handed in
 		isKnown = slices.ContainsFunc(r.Entries, func(e decision.Entry) bool {
-			return e.Kind == decision.KindNoSubmission && e.Stays
+			return e.Kind == decision.KindNoSubmission && e.NotDismissible
 		})
 	}
 	isKnown = isKnown || len(r.Rows) == 1 && r.Rows[0].Accepted != nil

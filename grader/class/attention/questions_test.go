@@ -37,7 +37,7 @@ func TestWhenAStudentOfTheRosterIsListedAsMissing(t *testing.T) {
 	handedIn := uploaded.Rows{{Snapshot: uploaded.Snapshot{IsHandedIn: true}}}
 	accepted := uploaded.Rows{{Accepted: new(uploaded.Acceptance)}}
 	entry := func(kind decision.EntryKind, stays bool) []decision.Entry {
-		return []decision.Entry{{Kind: kind, Stays: stays}}
+		return []decision.Entry{{Kind: kind, NotDismissible: stays}}
 	}
 	const plain, inWorksheet, unlisted = "", "the worksheet shows a submission", "unlisted"
 	for _, test := range []struct {

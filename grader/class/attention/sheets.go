@@ -79,7 +79,7 @@ func (class Index) uploadReminder(onlyWithoutRow bool) []AttentionEntry {
 		return nil
 	}
 	m := decision.Message{Problem: "the platform may lack the final score of " + countAndName(labels), Advice: advice}
-	return []AttentionEntry{{Kind: toUpload, Message: m, Text: m.Line(), Stays: true}}
+	return []AttentionEntry{{Kind: toUpload, Message: m, Text: m.Line(), NotDismissible: true}}
 }
 
 const acceptKeeps = "; accepting keeps the old score instead, and leaves the new files ungraded"
@@ -131,7 +131,8 @@ func (class Index) joinNotInSheet(entries []AttentionEntry) []AttentionEntry {
 	for _, e := range entries {
 		labels = append(labels, e.Text)
 	}
-	return []AttentionEntry{{Text: countAndName(labels) + "; fill their sheet too or, " + acceptIfLeft, Stays: true}}
+	text := countAndName(labels) + "; fill their sheet too or, " + acceptIfLeft
+	return []AttentionEntry{{Text: text, NotDismissible: true}}
 }
 
 // askNewer asks about a submission that is newer in Moodle than the files that were graded.

@@ -144,7 +144,7 @@ func TestOnlyALongHeadingWithCommandsIsFolded(t *testing.T) {
 	concern := func(count int, stays bool) attention.Concern {
 		c := attention.Concern{Title: "late"}
 		for i := range count {
-			c.Entries = append(c.Entries, attention.AttentionEntry{ID: fmt.Sprint(i), Stays: stays})
+			c.Entries = append(c.Entries, attention.AttentionEntry{ID: fmt.Sprint(i), NotDismissible: stays})
 		}
 		return c
 	}

@@ -8,12 +8,12 @@ import (
 
 // An Entry is a line of the list "Needs your attention" that comes from a decision or a grade sheet, and not from a result.
 type Entry struct {
-	Kind    EntryKind `json:"kind"`
-	ID      string    `json:"id"`   // the id of the submission, or of the student if there is no submission
-	Text    string    `json:"text"` // the whole line; [Entry.Saying] sets it together with its parts
-	Message `json:"message,omitzero"`
-	Detail  string `json:"detail,omitempty"` // distinguishes the entry from the student's others of the same kind
-	Stays   bool   `json:"stays,omitempty"`  // whether the entry stays on the list whatever the instructor decides
+	Kind           EntryKind `json:"kind"`
+	ID             string    `json:"id"`   // the id of the submission, or of the student if there is no submission
+	Text           string    `json:"text"` // the whole line; [Entry.Saying] sets it together with its parts
+	Message        `json:"message,omitzero"`
+	Detail         string `json:"detail,omitempty"` // distinguishes the entry from the student's others of the same kind
+	NotDismissible bool   `json:"stays,omitempty"`  // whether it stays listed whatever the instructor decides
 	// CanZero is set for a student without a submission to whom --zero-missing would give 0.
 	CanZero bool `json:"can_zero,omitempty"`
 	// DependsOn is the id of a submission that keeps the student from getting a zero, because it may be theirs.
@@ -80,7 +80,7 @@ const (
 // Key returns the string that distinguishes the entry from the student's other entries. A decision stores the keys of the
 // entries that it settles (removes from the list) in its [Facts]. Key returns "" if no decision can settle the entry.
 func (e Entry) Key() string {
-	if e.Stays {
+	if e.NotDismissible {
 		return ""
 	}
 	return wording.JoinWith(KeyDetail, string(e.Kind), e.Detail)

@@ -18,7 +18,7 @@ func TestWhatACommandSettles(t *testing.T) {
 	otherSection := func(f *adasFolder) {
 		f.SheetEntries = []Entry{
 			{Kind: KindNotInSheet, ID: "ada"}, {Kind: KindMatch, ID: "ada"},
-			{Kind: KindUnfilled, ID: "ada", Stays: true},
+			{Kind: KindUnfilled, ID: "ada", NotDismissible: true},
 			{Kind: KindNotInSheet, ID: "ben"}, {Kind: KindUnfilled, ID: "ben"},
 		}
 	}

@@ -165,7 +165,7 @@ func (s Sheets) remainingEntries(sheet Sheet, rows uploaded.Rows) []Entry {
 	for _, entry := range s.SheetEntries {
 		if !inSheet[entry.ID] && entry.Kind != KindNotInSheet && (hasRow[entry.ID] || entry.Kind != KindNoSubmission) {
 			// Let a decision settle the entry. The student may have left the course, and then no later sheet would remove it.
-			entry.Stays = false
+			entry.NotDismissible = false
 			entries = append(entries, entry)
 		}
 	}
@@ -202,7 +202,7 @@ func (s Sheets) afterRun(last, now map[string]Facts) Sheets {
 	for i, entry := range s.SheetEntries {
 		// The student still has no submission, but the reason against a zero may be gone.
 		if now[entry.DependsOn].Files != last[entry.DependsOn].Files {
-			kept := Entry{Kind: entry.Kind, ID: entry.ID, Stays: entry.Stays}
+			kept := Entry{Kind: entry.Kind, ID: entry.ID, NotDismissible: entry.NotDismissible}
 			s.SheetEntries[i] = kept.Saying(Message{Student: entry.Student})
 		}
 	}
@@ -217,7 +217,7 @@ func (s Sheets) WithSheet(id string, facts Facts) Facts {
 		facts.InSheet = &status
 	}
 	for _, entry := range s.SheetEntries {
-		if entry.ID == id && !entry.Stays {
+		if entry.ID == id && !entry.NotDismissible {
 			// Add the bare kind as well as the full key, so that a decision also settles the same kind of entry without a
 			// detail.
 			facts.SheetEntries = lists.AppendNew(facts.SheetEntries, entry.Key(), string(entry.Kind))

@@ -55,7 +55,7 @@ func OneOfSeveral(id string, all []string) Entry {
 	return entry.Saying(Message{Problem: "several submissions: " + entry.Detail})
 }
 
-// NamedBy returns the entry for a student whom an unmatched submission names.
+// NamedBy returns the entry for a possible author of an unmatched submission.
 func NamedBy(id, unmatched string) Entry {
 	entry := Entry{Kind: KindNamed, ID: id, Detail: unmatched, Submissions: []string{unmatched}}
 	return entry.Saying(Message{Problem: "the unmatched submission " + unmatched + " may be theirs"})
@@ -64,7 +64,7 @@ func NamedBy(id, unmatched string) Entry {
 // NotDownloaded returns the entry for a student of whom the platform has a version of the work that no download had.
 // Unless the student has a score to accept, no decision settles it.
 func NotDownloaded(version string, hasScore bool) Entry {
-	entry := Entry{Kind: KindNotDownloaded, Detail: cmp.Or(version, "no date"), Stays: !hasScore}
+	entry := Entry{Kind: KindNotDownloaded, Detail: cmp.Or(version, "no date"), NotDismissible: !hasScore}
 	const problem = "the platform has a submission that was not graded"
 	return entry.Saying(Message{Problem: problem, Advice: uploaded.DownloadAgain})
 }

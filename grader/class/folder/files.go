@@ -39,7 +39,7 @@ func (w *Writer) writeRun(m storedRun) error {
 	if err := w.Journal.Upgrade(); err != nil { // the schema stands for the journal too
 		return err
 	}
-	m.Manifest = m.Lasting()
+	m.Manifest = m.Persistent()
 	m.Schema = currentSchema()
 	text, err := json.MarshalIndent(m, "", "  ")
 	if err == nil {

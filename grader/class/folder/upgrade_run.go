@@ -46,9 +46,9 @@ func upgradeRun(m storedRun, schemaNumber int) storedRun {
 	}
 	// Those releases stored the flag --show like the key. Without a settings file, it can only have been the flag.
 	if m.Config.Path == "" {
-		m.LastingShow = result.ShowHint
+		m.PersistentShow = result.ShowHint
 	}
-	m.Manifest = m.Lasting()
+	m.Manifest = m.Persistent()
 	if m.UnreadConfig != "" {
 		m.Config = manifest.ConfigFile{}
 		m.UnreadConfig = ""

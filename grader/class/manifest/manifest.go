@@ -43,8 +43,8 @@ type Manifest struct {
 	IsFromMoodle bool   `json:"from_moodle,omitempty"`
 	// Out is the real path of the output folder at the time of the run, by which a copy is recognized.
 	Out string `json:"out,omitempty"`
-	// LastingShow takes the place of a Show that holds for only one run; see [Manifest.Lasting].
-	LastingShow result.Show `json:"-"`
+	// PersistentShow takes the place of a Show that holds for only one run; see [Manifest.Persistent].
+	PersistentShow result.Show `json:"-"`
 	// Outdated has the [journal.Key.SettingsID] of results whose cases or options the instructor has changed since.
 	// They are graded again even if another build of isrgrade has stored them.
 	Outdated []string `json:"outdated,omitempty"`
@@ -91,13 +91,13 @@ type Manifest struct {
 	Ungraded []string `json:"ungraded,omitempty"`
 }
 
-// Lasting returns the run as it is stored. That lacks the flags that revealed hidden cases, so that no later command
+// Persistent returns the run as it is stored. That lacks the flags that revealed hidden cases, so that no later command
 // writes them into a page.
-func (m Manifest) Lasting() Manifest {
+func (m Manifest) Persistent() Manifest {
 	if m.Show.RevealsInput() {
-		m.Show = cmp.Or(m.LastingShow, m.Show)
+		m.Show = cmp.Or(m.PersistentShow, m.Show)
 	}
-	m.LastingShow = ""
+	m.PersistentShow = ""
 	m.PageShow = maps.Clone(m.PageShow)
 	maps.DeleteFunc(m.PageShow, func(_ string, show result.Show) bool { return show.RevealsInput() })
 	return m

@@ -153,10 +153,10 @@ func WriteFeedback(class Input, p Platform, isGraded func(id string) bool) (omit
 // goes to the whole class.
 func feedbackShow(run manifest.Manifest, id string) (show result.Show, isStricter bool) {
 	page := cmp.Or(run.PageShow[id], run.Show)
-	run.PageShow = nil // Lasting would copy it for each student.
-	lasting := run.Lasting().Show
-	if page.RevealsInput() && slices.Index(result.Shows(), lasting) > slices.Index(result.Shows(), page) {
-		return lasting, true
+	run.PageShow = nil // Persistent would copy it for each student.
+	persistent := run.Persistent().Show
+	if page.RevealsInput() && slices.Index(result.Shows(), persistent) > slices.Index(result.Shows(), page) {
+		return persistent, true
 	}
 	return page, false
 }

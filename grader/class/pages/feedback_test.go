@@ -116,7 +116,7 @@ func TestOnlyAFlagThatRevealsNoMoreInputReachesTheArchive(t *testing.T) {
 		{"--only with --show hint, which lasts", none, none, hint, hint},
 	} {
 		t.Run(row.name, func(t *testing.T) {
-			run := manifest.Manifest{Show: row.class, LastingShow: row.key}
+			run := manifest.Manifest{Show: row.class, PersistentShow: row.key}
 			if row.only != "" {
 				run.PageShow = map[string]result.Show{"ben": row.only}
 			}

@@ -106,7 +106,7 @@ func (t Terms) missingEntry(it gradeplan.Item, shown Shown) decision.Entry {
 		entry.Detail = result.WithAdvice(who.Note, advice)
 	}
 	if missing.IsNotDownloaded {
-		entry.Stays = true
+		entry.NotDismissible = true
 		advice = cmp.Or(advice, uploaded.DownloadAgain)
 	}
 	if missing.HasEarlyZero && it.Hold == nil {

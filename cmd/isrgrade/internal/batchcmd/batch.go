@@ -54,31 +54,31 @@ func New(c *console.Console) *cli.Command {
 }
 
 func run(c *console.Console, ctx *cli.Context) error {
-	memory := class.Recall(ctx.String("output")) // what the last run stored in the output folder
-	if err := memory.CheckRelease(); err != nil {
+	state := class.LoadState(ctx.String("output")) // what the last run stored in the output folder
+	if err := state.CheckRelease(); err != nil {
 		return usage.Wrap(err)
 	}
-	cfg, folder, err := readSettings(c, ctx, memory)
+	cfg, folder, err := readSettings(c, ctx, state)
 	if err != nil {
 		return err
 	}
 	if ctx.Bool("print-config") {
-		return printConfig(c, cfg, memory, ctx.String("output"))
+		return printConfig(c, cfg, state, ctx.String("output"))
 	}
 	if file := cfg.AsWritten(); file != nil {
 		notes, err := file.CheckOverrides(ctx.String("output"))
 		if err != nil {
 			return err
 		}
-		memory.Notes = append(memory.Notes, notes...)
+		state.Notes = append(state.Notes, notes...)
 	}
 	if readsMoodle(ctx, cfg) {
-		if err := updateMirror(c, ctx, cfg, memory); err != nil {
+		if err := updateMirror(c, ctx, cfg, state); err != nil {
 			return err
 		}
 	}
 	defer c.DelayExit()() // Ctrl-C waits for this function to return
-	inputs := outfile.Inputs(append(cfg.Files(), memory.RosterFile()))
+	inputs := outfile.Inputs(append(cfg.Files(), state.RosterFile()))
 	submissions, remove, err := findSubmissions(ctx, folder, append(inputs, ctx.String("output")))
 	defer remove()
 	if err != nil {
@@ -90,11 +90,11 @@ func run(c *console.Console, ctx *cli.Context) error {
 	if err := cmp.Or(inputs.CheckFolder(ctx.String("output")), checkNotEmpty(folder, submissions)); err != nil {
 		return err
 	}
-	plan, err := batchPlan(c, ctx, cfg, memory, folder, submissions)
+	plan, err := batchPlan(c, ctx, cfg, state, folder, submissions)
 	if err != nil {
 		return err
 	}
-	if cfg.IsEditionOpen() && !memory.HasRun() {
+	if cfg.IsEditionOpen() && !state.HasRun() {
 		if err := cfg.CheckHandedIn(class.HandedInSettings(ctx.Context, plan)); err != nil {
 			return err
 		}
@@ -118,7 +118,7 @@ func grade(c *console.Console, ctx *cli.Context, cfg config.Config, plan class.P
 		return askWhichAssignment(ctx, other)
 	}
 	if other, ok := errors.AsType[*manifest.OtherTrackError](err); ok && !ctx.IsSet("track") &&
-		slices.Contains(setup.LastFlags(class.Recall(plan.Out)), "track") {
+		slices.Contains(setup.LastFlags(class.LoadState(plan.Out)), "track") {
 		err = fmt.Errorf("%w or, if this is the same assignment, give --track %s as before", err, other.Has)
 	}
 	if err != nil {
@@ -144,10 +144,11 @@ func grade(c *console.Console, ctx *cli.Context, cfg config.Config, plan class.P
 // batchPlan returns the plan for grading the submissions that were found in folder. It prints what was
 // found, and any notes on the settings.
 func batchPlan(
-	c *console.Console, ctx *cli.Context, cfg config.Config, memory *class.Memory, folder string, found class.Listing,
+	c *console.Console, ctx *cli.Context, cfg config.Config, state *class.StoredState,
+	folder string, found class.Listing,
 ) (class.Plan, error) {
-	memory.AssignIDs(found.Submissions)
-	students, err := matchStudents(cfg, memory, found)
+	state.AssignIDs(found.Submissions)
+	students, err := matchStudents(cfg, state, found)
 	if err != nil {
 		return class.Plan{}, usage.Wrap(err)
 	}
@@ -173,19 +174,19 @@ func batchPlan(
 	if err != nil {
 		return class.Plan{}, err
 	}
-	stored, err := setup.SettingsToStore(cfg.Lasting(), lastingFlags(ctx, cfg, memory))
+	stored, err := setup.SettingsToStore(cfg.Persistent(), persistentFlags(ctx, cfg, state))
 	if err != nil {
 		return class.Plan{}, err
 	}
-	stated, err := statedSettings(ctx, cfg, memory)
+	stated, err := statedSettings(ctx, cfg, state)
 	if err != nil {
 		return class.Plan{}, err
 	}
-	notes := settingsNotes(ctx, cfg, memory, stated)
+	notes := settingsNotes(ctx, cfg, state, stated)
 	display.Submissions(c.Stderr, folder, found)
 	exercise := result.WithEdition(fmt.Sprintf("%s (%s)", cfg.Track, grading.Suite.Track().Title), grading.Edition)
 	fmt.Fprintf(c.Stderr, "exercise: %s\n%s\n", exercise, settings.PointsLine())
-	c.PrintNotes(slices.Concat(notes, memory.Notes, store.Notes, settings.Notes, cfg.EditionNotes(),
+	c.PrintNotes(slices.Concat(notes, state.Notes, store.Notes, settings.Notes, cfg.EditionNotes(),
 		cfg.HiddenAdvice()))
 	return class.Plan{
 		Site: site, Title: cmp.Or(cfg.Title, defaultTitle(folder, found)), Mirror: found.Mirror,
@@ -196,10 +197,10 @@ func batchPlan(
 		Shard: shard, Only: ctx.StringSlice("only"), Regrade: ctx.Bool("regrade"), Jobs: settings.Jobs,
 		// ToolsMemory is the file that caches the versions of compilers and interpreters between runs.
 		Open: console.NewClassOpener(settings.Confine, c.Stderr), ToolsMemory: config.CacheFile("tools.json"),
-		Out: ctx.String("output"), Show: settings.Show, Feedback: feedbackPlatform(ctx, memory, found),
+		Out: ctx.String("output"), Show: settings.Show, Feedback: feedbackPlatform(ctx, state, found),
 		Settings: stored, SettingsKept: saysNothingOnGrades(cfg), Stated: stated, TrackIsChosen: ctx.IsSet("track"),
-		LastingShow: result.Show(strings.ToLower(cfg.Lasting().Show)),
-		ChangesRuns: func() bool { return changesRuns(ctx, cfg, memory, found.Submissions, grading) },
+		PersistentShow: result.Show(strings.ToLower(cfg.Persistent().Show)),
+		ChangesRuns:    func() bool { return changesRuns(ctx, cfg, state, found.Submissions, grading) },
 	}, nil
 }
 
@@ -229,9 +230,9 @@ func checkNotEmpty(folder string, found class.Listing) error {
 		return nil
 	case found.Mirror != nil:
 		return usage.Errorf("nobody has handed in a file for %q on Moodle, so there is nothing to grade", found.Mirror.Title)
-	case len(found.Typed) > 0: // the students typed text into the platform instead of uploading files
+	case len(found.TextSubmissions) > 0: // the students typed text into the platform instead of uploading files
 		// The message gives the first of these students as an example, under the label that the reports would use.
-		example := class.TellTyped(found.Typed[:1], nil, nil).Missing[0].Label()
+		example := class.AddTextSubmissions(found.TextSubmissions[:1], nil, nil).Missing[0].Label()
 		return usage.Errorf("no student in %s handed in a file that can be graded (%s); let the assignment take file uploads", folder, textfmt.Visible(example))
 	default:
 		return usage.Errorf("there is no submission in %s; put each there as a file, a folder or an archive", folder)

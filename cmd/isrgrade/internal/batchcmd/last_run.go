@@ -24,18 +24,18 @@ import (
 	"isrgrade/internal/suggest"
 )
 
-// An output folder stores the settings and the roster of its last run, which class.Memory
+// An output folder stores the settings and the roster of its last run, which class.StoredState
 // reads. This file combines them with the command line, so that a later run need not repeat them.
 
 // settingsNotes returns the notes that batch prints about its settings before it grades.
-func settingsNotes(ctx *cli.Context, cfg config.Config, memory *class.Memory, stated manifest.Stated) []string {
+func settingsNotes(ctx *cli.Context, cfg config.Config, state *class.StoredState, stated manifest.Stated) []string {
 	out := ctx.String("output")
 	notes := cfg.NewSeedNotes(out)
-	if kept := keptSettings(cfg, memory, stated.Values); len(kept) > 0 && cfg.KeepsLastRun() {
+	if kept := keptSettings(cfg, state, stated.Values); len(kept) > 0 && cfg.KeepsLastRun() {
 		notes = append(notes, fmt.Sprintf("keeping the settings of the last run (%s); %s shows them",
 			strings.Join(kept, ", "), suggest.Command("batch --print-config -o %s", out)))
 	}
-	if ended := endedFlags(cfg, memory, stated); len(ended) > 0 {
+	if ended := endedFlags(cfg, state, stated); len(ended) > 0 {
 		const text = "the settings are now those of %s, so these flags of earlier runs no longer apply: %s"
 		notes = append(notes, fmt.Sprintf(text, cfg.SettingsFile(), strings.Join(ended, ", ")))
 	}
@@ -49,7 +49,7 @@ func settingsNotes(ctx *cli.Context, cfg config.Config, memory *class.Memory, st
 		notes = append(notes, fmt.Sprintf("the hidden seed differs from that of the last run in %s, so the hidden cases differ, and scores may change",
 			suggest.ShellWord(out)))
 	}
-	if last, err := setup.LastConfig(out, memory); err == nil {
+	if last, err := setup.LastConfig(out, state); err == nil {
 		notes = append(notes, cfg.ChangeOfTotal(&last, "and the old scores are converted before they are compared")...)
 	}
 	return notes
@@ -58,11 +58,11 @@ func settingsNotes(ctx *cli.Context, cfg config.Config, memory *class.Memory, st
 // keptSettings lists the settings of cfg that neither its file nor a flag gives, and that differ from the defaults. In
 // a run that reuses the stored settings, these are the ones that it keeps from the last run. Each is listed by its
 // dotted key.
-func keptSettings(cfg config.Config, memory *class.Memory, values map[string]string) []string {
+func keptSettings(cfg config.Config, state *class.StoredState, values map[string]string) []string {
 	base, _ := config.Load("", "") // it cannot fail without a file
 	if file := cfg.AsWritten(); file != nil {
 		base = *file
-	} else if setup.HasDefaultSeed(memory, cfg) {
+	} else if setup.HasDefaultSeed(state, cfg) {
 		base.Suites.Hidden = config.Hidden{Seed: cfg.Suites.Hidden.Seed, Vary: true}
 	}
 	// For another track, list the track itself, but not the weights of its stages. Likewise, strict brings its penalty.
@@ -86,14 +86,14 @@ func keptSettings(cfg config.Config, memory *class.Memory, values map[string]str
 	return kept
 }
 
-// lastingFlags returns the names of the flags that the output folder's settings come from after this run. The name
+// persistentFlags returns the names of the flags that the output folder's settings come from after this run. The name
 // "config" stands for a run that did without a settings file on purpose.
-func lastingFlags(ctx *cli.Context, cfg config.Config, memory *class.Memory) (flags []string) {
+func persistentFlags(ctx *cli.Context, cfg config.Config, state *class.StoredState) (flags []string) {
 	if cfg.KeepsLastRun() {
-		flags = setup.LastFlags(memory)
+		flags = setup.LastFlags(state)
 	}
 	for _, key := range config.Keys() {
-		isForOneRun := key.Name == "show" && (cfg.Lasting().Show != cfg.Show || ctx.IsSet("only"))
+		isForOneRun := key.Name == "show" && (cfg.Persistent().Show != cfg.Show || ctx.IsSet("only"))
 		if key.Has(config.Stored) && cfg.Origin(key.FlagPaths()[0]) == config.FromFlag && !isForOneRun {
 			flags = lists.AppendNew(flags, key.Flag)
 		}
@@ -105,12 +105,12 @@ func lastingFlags(ctx *cli.Context, cfg config.Config, memory *class.Memory) (fl
 }
 
 // endedFlags returns the flags of earlier runs whose values this run replaces with those of a settings file.
-func endedFlags(cfg config.Config, memory *class.Memory, stated manifest.Stated) (ended []string) {
+func endedFlags(cfg config.Config, state *class.StoredState, stated manifest.Stated) (ended []string) {
 	hasEnded := func(path string) bool {
 		return cfg.Origin(path) != config.FromFlag && stated.Values[path] != stated.LastValues[path]
 	}
 	for _, key := range config.Keys() {
-		wasGiven := slices.Contains(setup.LastFlags(memory), key.Flag)
+		wasGiven := slices.Contains(setup.LastFlags(state), key.Flag)
 		if wasGiven && !cfg.KeepsLastRun() && slices.ContainsFunc(key.FlagPaths(), hasEnded) {
 			ended = append(ended, "--"+key.Flag)
 		}
@@ -128,9 +128,9 @@ func saysNothingOnGrades(cfg config.Config) bool {
 // changesRuns reports whether programs run with other cases or limits than the output folder has stored. It builds the
 // suite of the last run anew, because the digests that another release has stored cannot be compared with today's.
 func changesRuns(
-	ctx *cli.Context, cfg config.Config, memory *class.Memory, submissions []class.Submission, now submission.Grader,
+	ctx *cli.Context, cfg config.Config, state *class.StoredState, submissions []class.Submission, now submission.Grader,
 ) bool {
-	last, err := setup.LastConfig(ctx.String("output"), memory)
+	last, err := setup.LastConfig(ctx.String("output"), state)
 	if err != nil { // The first releases stored no settings.
 		return false
 	}
@@ -145,17 +145,17 @@ func changesRuns(
 }
 
 // feedbackPlatform returns the platform that --feedback names or, without that flag, that of the last run.
-func feedbackPlatform(ctx *cli.Context, memory *class.Memory, found class.Listing) pages.Platform {
+func feedbackPlatform(ctx *cli.Context, state *class.StoredState, found class.Listing) pages.Platform {
 	if ctx.IsSet("feedback") {
 		return pages.Platform(strings.ToLower(ctx.String("feedback")))
 	}
-	return memory.Feedback(found.Submissions)
+	return state.Feedback(found.Submissions)
 }
 
 // statedSettings returns the settings of this run and of the last one, and the keys that this run sets explicitly, with a
 // flag or in its settings file. Package class compares them, to warn of settings that this run has dropped by accident.
-func statedSettings(ctx *cli.Context, cfg config.Config, memory *class.Memory) (manifest.Stated, error) {
-	stated := manifest.Stated{Named: cfg.Explicit(), File: setup.LastFile(memory)}
+func statedSettings(ctx *cli.Context, cfg config.Config, state *class.StoredState) (manifest.Stated, error) {
+	stated := manifest.Stated{Named: cfg.Explicit(), File: setup.LastFile(state)}
 	stated.KeepsLastRun = cfg.KeepsLastRun()
 	if file := cfg.AsWritten(); file != nil {
 		stated.File = file.File()
@@ -166,15 +166,15 @@ func statedSettings(ctx *cli.Context, cfg config.Config, memory *class.Memory) (
 	if slices.Contains(stated.Named, "strict") { // It changes the default penalty.
 		stated.Named = append(stated.Named, result.OutputPenaltyKey)
 	}
-	cfg = cfg.Lasting()
+	cfg = cfg.Persistent()
 	// With --only, --show applies just to the pages of the selected submissions. The setting for the class stays as it was.
 	if ctx.IsSet("only") {
-		cfg.Show = cmp.Or(string(memory.Show()), cfg.Show)
+		cfg.Show = cmp.Or(string(state.Show()), cfg.Show)
 	}
-	if last, err := setup.LastConfig(ctx.String("output"), memory); err == nil {
+	if last, err := setup.LastConfig(ctx.String("output"), state); err == nil {
 		// The error is ignored: without the last run's values, no setting is reported as dropped.
 		stated.LastValues, _ = last.Values()
-		stated.Moved = setup.MovedKeys(ctx.String("output"), memory, last, cfg)
+		stated.Moved = setup.MovedKeys(ctx.String("output"), state, last, cfg)
 	}
 	var err error
 	stated.Values, err = cfg.Values()
@@ -205,38 +205,38 @@ type studentRecords struct {
 
 // matchStudents matches the submissions with the roster. It reuses that of the last run, unless a
 // flag or a new settings file replaces it. The flag --roster "" discards that roster.
-func matchStudents(cfg config.Config, memory *class.Memory, found class.Listing) (s studentRecords, err error) {
+func matchStudents(cfg config.Config, state *class.StoredState, found class.Listing) (s studentRecords, err error) {
 	if cfg.Origin("roster") == config.FromLastRun {
 		cfg.Roster = "" // selects the stored copy
 	}
 	if found.Mirror != nil {
-		if s.roster, s.unmatched, err = mirrorRoster(cfg, memory, found); err != nil {
+		if s.roster, s.unmatched, err = mirrorRoster(cfg, state, found); err != nil {
 			return s, err
 		}
 	} else if cfg.Roster != "" || cfg.Origin("roster") != config.FromFlag {
-		if s.roster, err = memory.Roster(cfg.Roster); err != nil {
+		if s.roster, err = state.Roster(cfg.Roster); err != nil {
 			if cfg.Origin("roster") == config.FromFile {
 				err = fmt.Errorf("%s: %w", cfg.Where("roster"), err)
 			}
 			return s, err
 		}
-		if err := memory.LinkDownload(found, s.roster); err != nil {
+		if err := state.LinkDownload(found, s.roster); err != nil {
 			return s, err
 		}
 		if s.roster != nil {
 			// This also gives the submissions their students' names.
-			if s.unmatched, err = memory.JoinRoster(s.roster, found.Submissions); err != nil {
+			if s.unmatched, err = state.JoinRoster(s.roster, found.Submissions); err != nil {
 				return s, err
 			}
 		} else {
 			// There is no roster file. Older releases stored only the names that a roster gave to the submissions, so reuse
 			// those.
-			s.unmatched = memory.RestoreNames(found.Submissions)
+			s.unmatched = state.RestoreNames(found.Submissions)
 		}
-	} else if err := memory.LinkDownload(found, nil); err != nil {
+	} else if err := state.LinkDownload(found, nil); err != nil {
 		return s, err
 	}
 	// Add the students who typed text into the learning platform instead of uploading files.
-	s.unmatched = class.TellTyped(found.Typed, s.roster, s.unmatched)
+	s.unmatched = class.AddTextSubmissions(found.TextSubmissions, s.roster, s.unmatched)
 	return s, nil
 }

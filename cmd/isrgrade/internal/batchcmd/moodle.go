@@ -35,10 +35,10 @@ func mirrorFolder(ctx *cli.Context) (string, error) {
 }
 
 // updateMirror logs in, and downloads what is new. It first makes the checks that need no submissions.
-func updateMirror(c *console.Console, ctx *cli.Context, cfg config.Config, memory *class.Memory) error {
+func updateMirror(c *console.Console, ctx *cli.Context, cfg config.Config, state *class.StoredState) error {
 	out := ctx.String("output")
 	address, _ := moodle.ParseAddress(cfg.Moodle) // an error is for the login to report
-	if err := memory.CheckMoodle(address.String()); err != nil && address.Site != "" {
+	if err := state.CheckMoodle(address.String()); err != nil && address.Site != "" {
 		return usage.Wrap(err)
 	}
 	if err := outfile.Inputs(cfg.Files()).CheckFolder(out); err != nil {
@@ -68,9 +68,11 @@ func updateMirror(c *console.Console, ctx *cli.Context, cfg config.Config, memor
 }
 
 // mirrorRoster returns the students as Moodle lists them, which takes the place of any other roster.
-func mirrorRoster(cfg config.Config, memory *class.Memory, found class.Listing) (*class.Roster, *students.RosterGaps, error) {
+func mirrorRoster(
+	cfg config.Config, state *class.StoredState, found class.Listing,
+) (*class.Roster, *students.RosterGaps, error) {
 	if cfg.Roster != "" {
-		memory.Notes = append(memory.Notes, "the students come from Moodle, so the roster "+cfg.Roster+" is not read")
+		state.Notes = append(state.Notes, "the students come from Moodle, so the roster "+cfg.Roster+" is not read")
 	}
 	return found.MirrorRoster()
 }

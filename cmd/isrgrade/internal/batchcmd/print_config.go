@@ -12,8 +12,8 @@ import (
 	"isrgrade/internal/osfile"
 )
 
-func printConfig(c *console.Console, cfg config.Config, memory *class.Memory, out string) error {
-	if out != "" && memory.Settings() == nil {
+func printConfig(c *console.Console, cfg config.Config, state *class.StoredState, out string) error {
+	if out != "" && state.Settings() == nil {
 		c.PrintNotes([]string{out + " has no stored settings, so these are the ones of a first run, " +
 			"apart from any seed that it would draw"})
 	}

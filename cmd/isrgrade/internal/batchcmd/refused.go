@@ -31,7 +31,7 @@ func runOrRemember(c *console.Console, ctx *cli.Context) error {
 	defer c.DelayExit()() // an archive is unpacked into a temporary folder
 	out := ctx.String("output")
 	own := []string{ctx.String("roster"), ctx.String("config"), ctx.String("cases")}
-	if cfg, err := setup.LastConfig(out, class.Recall(out)); err == nil {
+	if cfg, err := setup.LastConfig(out, class.LoadState(out)); err == nil {
 		own = append(own, cfg.Files()...)
 	}
 	done, err := class.RememberRefusal(out, class.Refusal{Folder: folder, Except: own, Err: refusal}, config.FindTrack)

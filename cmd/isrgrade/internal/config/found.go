@@ -59,7 +59,7 @@ func (c *Config) reasonToDistrust(submissions string) string {
 		return "is among the submissions"
 	case err == nil:
 		return "is in a students' folder, beside an " + PublicName
-	case osfile.IsForeign(c.file.Name):
+	case osfile.HasOtherOwner(c.file.Name):
 		return "belongs to another user"
 	}
 	return ""

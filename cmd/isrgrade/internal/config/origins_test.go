@@ -13,7 +13,7 @@ func TestOnlyAFlagThatRevealsHiddenCasesEndsWithItsRun(t *testing.T) {
 		if test.flag != "" {
 			in.Flags = map[string]any{"show": test.flag}
 		}
-		if got := Resolve(in).Lasting().Show; got != test.want {
+		if got := Resolve(in).Persistent().Show; got != test.want {
 			t.Errorf("%+v: got %s", test, got)
 		}
 	}

@@ -109,7 +109,7 @@ func TestWhichShowOutlastsItsRun(t *testing.T) {
 		if test.flag != "" {
 			in.Flags = map[string]any{"show": test.flag}
 		}
-		if got := Resolve(in).Lasting().Show; got != test.want {
+		if got := Resolve(in).Persistent().Show; got != test.want {
 			t.Errorf("the key %q and the flag %q leave %q", test.key, test.flag, got)
 		}
 	}

@@ -139,10 +139,10 @@ func (j *job) findUnseen() error {
 	defer j.c.DelayExit()() // an archive is unpacked into a temporary folder
 	own := []string{j.sheet}
 	// The folders of old releases have no settings, and neither has a results file that was copied elsewhere.
-	if cfg, err := setup.LastConfig(j.book.Folder(), class.Recall(j.book.Folder())); err == nil {
+	if cfg, err := setup.LastConfig(j.book.Folder(), class.LoadState(j.book.Folder())); err == nil {
 		own = append(own, cfg.Files()...)
 	}
-	if err := j.book.FindUnseen(own); err != nil && (j.ctx.Command.Name == "verify" || j.ctx.Bool("zero-missing")) {
+	if err := j.book.FindUngraded(own); err != nil && (j.ctx.Command.Name == "verify" || j.ctx.Bool("zero-missing")) {
 		return usage.Wrap(err)
 	}
 	return nil

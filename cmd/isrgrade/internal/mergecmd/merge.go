@@ -83,7 +83,7 @@ func batchInputs(path string) []string {
 	if osfile.IsFile(path) {
 		path = filepath.Dir(path)
 	}
-	cfg, err := setup.LastConfig(path, class.Recall(path))
+	cfg, err := setup.LastConfig(path, class.LoadState(path))
 	if err != nil { // An old folder has no settings, and merging does not need them.
 		return nil
 	}

@@ -18,7 +18,7 @@ func NeedsDefaultSeed(ctx *cli.Context, in config.Inputs) bool {
 // Otherwise it returns a new seed and "".
 func ChooseSeed(outputs []Output, track string) (seed *uint64, source string) {
 	for _, output := range outputs {
-		if output.hasDefaultSeed && output.Settings.Track == track && !osfile.IsForeign(output.Name) {
+		if output.hasDefaultSeed && output.Settings.Track == track && !osfile.HasOtherOwner(output.Name) {
 			return output.Settings.Suites.Hidden.Seed, output.Name
 		}
 	}
@@ -27,8 +27,8 @@ func ChooseSeed(outputs []Output, track string) (seed *uint64, source string) {
 
 // HasDefaultSeed reports whether the settings of an output folder's last run have the hidden variations of a seed that
 // came from no settings file.
-func HasDefaultSeed(memory *class.Memory, last config.Config) bool {
+func HasDefaultSeed(state *class.StoredState, last config.Config) bool {
 	// A release that stored no flags may not have stored which file it read.
 	hidden := last.Suites.Hidden
-	return hidden.Vary && hidden.Seed != nil && memory.ConfigFile().Path == "" && LastFlags(memory) != nil
+	return hidden.Vary && hidden.Seed != nil && state.ConfigFile().Path == "" && LastFlags(state) != nil
 }

@@ -27,33 +27,33 @@ type storedSettings struct {
 }
 
 // LastConfig returns the configuration of the last run in the output folder out.
-func LastConfig(out string, memory *class.Memory) (config.Config, error) {
+func LastConfig(out string, state *class.StoredState) (config.Config, error) {
 	var stored storedSettings
-	if err := json.Unmarshal(memory.Settings(), &stored); err != nil {
+	if err := json.Unmarshal(state.Settings(), &stored); err != nil {
 		const text = "the settings stored in %s are damaged (%v); give --config, or a new output folder"
 		return config.Config{}, usage.Errorf(text, out, err)
 	}
 	cfg, err := config.LoadStored("the settings stored in "+out, stored.Track, stored.Config)
-	cfg.Show, cfg.Site = cmp.Or(string(memory.Show()), cfg.Show), memory.Site()
+	cfg.Show, cfg.Site = cmp.Or(string(state.Show()), cfg.Show), state.Site()
 	cfg.Locate, cfg.AllowRead = cfg.Locate || stored.Locate, append(cfg.AllowRead, stored.AllowRead...)
 	return cfg, err
 }
 
 // LastFlags returns the names of the flags that the settings of the last run came from. It returns nil only if
 // that run has not stored them.
-func LastFlags(memory *class.Memory) []string {
+func LastFlags(state *class.StoredState) []string {
 	var stored storedSettings
-	_ = json.Unmarshal(memory.Settings(), &stored) // A folder without settings has no flags.
+	_ = json.Unmarshal(state.Settings(), &stored) // A folder without settings has no flags.
 	return stored.Flags
 }
 
 // readLastRun returns what the output folder out remembers, for a command with the given file and flags.
-func readLastRun(out string, memory *class.Memory, in config.Inputs) (config.LastRun, error) {
-	last := config.LastRun{Title: memory.Title(), Roster: memory.RosterFile()}
-	if memory.Settings() == nil {
+func readLastRun(out string, state *class.StoredState, in config.Inputs) (config.LastRun, error) {
+	last := config.LastRun{Title: state.Title(), Roster: state.RosterFile()}
+	if state.Settings() == nil {
 		return last, nil
 	}
-	settings, err := LastConfig(out, memory)
+	settings, err := LastConfig(out, state)
 	if err != nil && in.File != nil { // Damaged settings must not stop a run that replaces them.
 		return last, nil
 	}
@@ -62,9 +62,9 @@ func readLastRun(out string, memory *class.Memory, in config.Inputs) (config.Las
 	}
 	// Drop the paths that do not exist here: another machine may have graded a shard and stored them.
 	settings.AllowRead = lists.Filter(settings.AllowRead, osfile.Exists)
-	settings = followAssignment(out, memory, settings)
+	settings = followAssignment(out, state, settings)
 	last.Settings = &settings
-	if read := LastFile(memory); in.File != nil && in.File.IsFound() && in.File.File().Digest == read.Digest {
+	if read := LastFile(state); in.File != nil && in.File.IsFound() && in.File.File().Digest == read.Digest {
 		last.HasReadFile = read.IsGone || osfile.SameFile(read.Path, in.File.File().Path)
 	}
 	in.Last = last
@@ -78,8 +78,8 @@ func readLastRun(out string, memory *class.Memory, in config.Inputs) (config.Las
 }
 
 // IsFileOf reports whether an output folder was made with a settings file, which may have been edited since.
-func IsFileOf(memory *class.Memory, file *config.Config) bool {
-	return osfile.SameFile(memory.ConfigFile().Path, file.File().Path)
+func IsFileOf(state *class.StoredState, file *config.Config) bool {
+	return osfile.SameFile(state.ConfigFile().Path, file.File().Path)
 }
 
 // SettingsToStore returns the storedSettings of a run with the named flags, as JSON.

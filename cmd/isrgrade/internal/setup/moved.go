@@ -13,16 +13,16 @@ import (
 // batch grades with the files that fill has compared.
 
 // LastFile returns the settings file of the last run, or its copy, as [config.Recheck] does.
-func LastFile(memory *class.Memory) manifest.ConfigFile {
-	read := memory.ConfigFile()
-	read.Path = memory.Relocate(read.Path)
+func LastFile(state *class.StoredState) manifest.ConfigFile {
+	read := state.ConfigFile()
+	read.Path = state.Relocate(read.Path)
 	return config.Recheck(read)
 }
 
 // followAssignment returns the stored settings of the output folder out with the present paths of their files.
-func followAssignment(out string, memory *class.Memory, settings config.Config) config.Config {
-	settings.Relocate(memory.Relocate)
-	read := LastFile(memory)
+func followAssignment(out string, state *class.StoredState, settings config.Config) config.Config {
+	settings.Relocate(state.Relocate)
+	read := LastFile(state)
 	if !read.IsGone {
 		return settings
 	}
@@ -36,8 +36,8 @@ func followAssignment(out string, memory *class.Memory, settings config.Config) 
 }
 
 // MovedKeys returns the keys for which cfg has the stored setting, but with the present path of its file.
-func MovedKeys(out string, memory *class.Memory, stored, cfg config.Config) (moved []string) {
-	followed := followAssignment(out, memory, stored)
+func MovedKeys(out string, state *class.StoredState, stored, cfg config.Config) (moved []string) {
+	followed := followAssignment(out, state, stored)
 	for _, key := range config.Keys() {
 		path, isPath := followed.Field(key).(*string)
 		if isPath && *path != *stored.Field(key).(*string) && *path == *cfg.Field(key).(*string) {

@@ -24,9 +24,9 @@ func Outputs() []Output {
 	entries, _ := os.ReadDir(".")
 	for _, entry := range entries {
 		name := entry.Name()
-		memory := class.Recall(name)
-		if last, err := LastConfig(name, memory); err == nil {
-			folders = append(folders, Output{Name: name, Settings: last, hasDefaultSeed: HasDefaultSeed(memory, last)})
+		state := class.LoadState(name)
+		if last, err := LastConfig(name, state); err == nil {
+			folders = append(folders, Output{Name: name, Settings: last, hasDefaultSeed: HasDefaultSeed(state, last)})
 		} else if output, found := readExport(name); found {
 			exports = append(exports, output)
 		}

@@ -56,8 +56,8 @@ type Sources struct {
 	// Near is a file or folder, and is set by the commands for students. Their settings come from the isrgrade.yaml that
 	// [config.PublicFileFor] finds for it. If Near is in a course folder, that also sets the default dialect.
 	Near string
-	// Memory is set by batch. It holds the settings of the last run in the output folder.
-	Memory *class.Memory
+	// State is set by batch. It holds the settings of the last run in the output folder.
+	State *class.StoredState
 	// Exported is set by the exports; see [config.Inputs].
 	Exported *config.Config
 }
@@ -86,10 +86,10 @@ func ReadInputs(ctx *cli.Context, from Sources) (in config.Inputs, err error) {
 	if in.File, err = readFile(ctx, from, track); err != nil {
 		return in, err
 	}
-	if in.Defaults, err = config.Load("", track); err != nil || from.Memory == nil {
+	if in.Defaults, err = config.Load("", track); err != nil || from.State == nil {
 		return in, err
 	}
-	if in.Last, err = readLastRun(ctx.String("output"), from.Memory, in); err != nil {
+	if in.Last, err = readLastRun(ctx.String("output"), from.State, in); err != nil {
 		return in, err
 	}
 	in.Last.Edition = config.StoredEdition(ctx.String("output"), config.Resolve(in))
@@ -103,7 +103,7 @@ func readFile(ctx *cli.Context, from Sources, track string) (*config.Config, err
 	switch given, public := ctx.String("config"), config.PublicFileFor(from.Near); {
 	case given != "":
 		if file, err = config.Load(given, track); errors.Is(err, fs.ErrNotExist) {
-			err = fmt.Errorf("%w; %s", err, howToRestore(given, ctx.String("output"), from.Memory))
+			err = fmt.Errorf("%w; %s", err, howToRestore(given, ctx.String("output"), from.State))
 		}
 	case public != "":
 		file, err = config.LoadPublic(public, track)
@@ -120,7 +120,7 @@ func readFile(ctx *cli.Context, from Sources, track string) (*config.Config, err
 // mayFindFile reports whether the current folder has a grading.yaml that the command reads without being asked to.
 func mayFindFile(ctx *cli.Context, from Sources) bool {
 	// With an output folder, --print-config shows what that folder has stored. It is the way to restore a lost file.
-	printsStored := from.Memory != nil && from.Memory.HasRun() && ctx.Bool("print-config")
+	printsStored := from.State != nil && from.State.HasRun() && ctx.Bool("print-config")
 	takesConfig := ctx.Value("config") != nil
 	return takesConfig && !ctx.IsSet("config") && !from.OnlyGiven && !printsStored && osfile.IsFile(config.FileName)
 }
@@ -138,8 +138,8 @@ func readFoundFile(ctx *cli.Context, from Sources, track string) (config.Config,
 
 // howToRestore tells an instructor how to get back the missing file that --config names. A new file from init would
 // have another seed, and so other hidden cases.
-func howToRestore(file, out string, memory *class.Memory) string {
-	if memory == nil || memory.Settings() == nil {
+func howToRestore(file, out string, state *class.StoredState) string {
+	if state == nil || state.Settings() == nil {
 		return "if the file is lost, an output folder that was graded with it has its settings: " +
 			suggest.Example("batch --print-config -o FOLDER > %s", file)
 	}

@@ -59,13 +59,13 @@ type edits struct {
 }
 
 func findEdits(out string) (edits, error) {
-	memory := class.Recall(out)
-	stored, err := LastConfig(out, memory)
+	state := class.LoadState(out)
+	stored, err := LastConfig(out, state)
 	if err != nil { // The first releases stored no settings.
 		return edits{isOld: true}, nil
 	}
-	last := followAssignment(out, memory, stored)
-	flags, read := LastFlags(memory), LastFile(memory)
+	last := followAssignment(out, state, stored)
+	flags, read := LastFlags(state), LastFile(state)
 	near := likelyFile(out, read)
 	// An older release may not have stored which file it read, and took other files for cases.
 	isOld := flags == nil

@@ -18,9 +18,9 @@ import (
 	"isrgrade/internal/osfile"
 )
 
-// Memory holds the settings that an output folder stores from its last run, so that the user need not
+// StoredState holds the settings that an output folder stores from its last run, so that the user need not
 // give them again: how to grade, the title and the roster.
-type Memory struct {
+type StoredState struct {
 	Notes []string // messages for the user about reused settings
 
 	out       string            // the output folder
@@ -29,9 +29,9 @@ type Memory struct {
 	rosterErr error // why the stored roster cannot be read
 }
 
-// Recall reads the settings stored in the output folder out, which need not exist.
-func Recall(out string) *Memory {
-	m := &Memory{out: out}
+// LoadState reads the settings stored in the output folder out, which need not exist.
+func LoadState(out string) *StoredState {
+	m := &StoredState{out: out}
 	if out == "" {
 		return m
 	}
@@ -45,23 +45,23 @@ func Recall(out string) *Memory {
 }
 
 // Relocate is [manifest.Manifest.Relocate] for a path that the last run has stored.
-func (m *Memory) Relocate(path string) string { return m.previous.Relocate(path, m.out) }
+func (m *StoredState) Relocate(path string) string { return m.previous.Relocate(path, m.out) }
 
 // CheckRelease returns a *NewerError if the output folder was written by a newer release, and otherwise nil.
-func (m *Memory) CheckRelease() error {
+func (m *StoredState) CheckRelease() error {
 	if m.out == "" {
 		return nil
 	}
 	return folder.Folder(m.out).CheckSchema()
 }
 
-func (m *Memory) note(format string, args ...any) {
+func (m *StoredState) note(format string, args ...any) {
 	m.Notes = append(m.Notes, fmt.Sprintf(format, args...))
 }
 
 // Title returns the title of the last run, or "" if that run had the default title, which is the name
 // of the class's folder.
-func (m *Memory) Title() string {
+func (m *StoredState) Title() string {
 	if m.previous.Title == filepath.Base(m.previous.Folder) {
 		return ""
 	}
@@ -69,11 +69,11 @@ func (m *Memory) Title() string {
 }
 
 // RosterFile returns the file that the stored roster was read from, or "".
-func (m *Memory) RosterFile() string { return m.roster.File }
+func (m *StoredState) RosterFile() string { return m.roster.File }
 
 // Roster reads the roster in file. It falls back on the stored copy if file is "", or if the copy was
 // made from file and file no longer exists. It returns nil if file is "" and there is no stored copy.
-func (m *Memory) Roster(file string) (*Roster, error) {
+func (m *StoredState) Roster(file string) (*Roster, error) {
 	if file != "" {
 		roster, err := ReadRoster(file)
 		if !errors.Is(err, fs.ErrNotExist) || osfile.AbsPath(file) != m.roster.File {
@@ -94,7 +94,7 @@ func (m *Memory) Roster(file string) (*Roster, error) {
 }
 
 // storedRoster returns the copy of the roster, or nil if there is none that can be read.
-func (m *Memory) storedRoster() *Roster {
+func (m *StoredState) storedRoster() *Roster {
 	roster, _ := m.Roster("")
 	if roster != nil {
 		roster.list.FindIDColumn(m.previous.Submissions)
@@ -104,7 +104,7 @@ func (m *Memory) storedRoster() *Roster {
 
 // ifNewerRoster returns the path of a sheet if it is another download of the stored roster, and otherwise "". Under
 // another name, that must be a worksheet with all of the roster's students, since a section's would drop the others.
-func (m *Memory) ifNewerRoster(sheet string) string {
+func (m *StoredState) ifNewerRoster(sheet string) string {
 	now, err := ReadRoster(sheet)
 	if err != nil || m.roster.File == "" || bytes.Equal(now.source.Content, m.roster.Content) {
 		return ""
@@ -132,7 +132,7 @@ func (m *Memory) ifNewerRoster(sheet string) string {
 // folder has no copy of the roster, only the names that the roster gave to each submission. RestoreNames
 // copies those names into the given submissions. Like Join, it returns the students and submissions that do
 // not pair up, or nil if the last run had no roster.
-func (m *Memory) RestoreNames(submissions []Submission) *students.RosterGaps {
+func (m *StoredState) RestoreNames(submissions []Submission) *students.RosterGaps {
 	if m.previous.Roster == nil {
 		return nil
 	}
@@ -158,29 +158,29 @@ func (m *Memory) RestoreNames(submissions []Submission) *students.RosterGaps {
 			submission.Name = cmp.Or(submission.Name, person.Name)
 			return true
 		}
-		return person.Note == students.TextAlone // drop students who only typed text; TellTyped adds them again
+		return person.Note == students.TextAlone // drop students who only typed text; AddTextSubmissions adds them again
 	})
 	return &gaps
 }
 
 // HasRun reports whether a run has stored its state in the output folder.
-func (m *Memory) HasRun() bool { return m.previous.Schema != "" }
+func (m *StoredState) HasRun() bool { return m.previous.Schema != "" }
 
 // Settings returns the encoded grading options of the last run. Folders of releases up to 1.2.0 have none.
-func (m *Memory) Settings() []byte { return m.previous.Settings }
+func (m *StoredState) Settings() []byte { return m.previous.Settings }
 
 // ConfigFile returns the last configuration file that a run was given.
-func (m *Memory) ConfigFile() manifest.ConfigFile { return m.previous.Config }
+func (m *StoredState) ConfigFile() manifest.ConfigFile { return m.previous.Config }
 
 // Show returns how much the last run's reports revealed of hidden cases, or "".
-func (m *Memory) Show() result.Show { return m.previous.Show }
+func (m *StoredState) Show() result.Show { return m.previous.Show }
 
 // Site returns the web site that the last run's pages linked to.
-func (m *Memory) Site() string { return m.previous.Site }
+func (m *StoredState) Site() string { return m.previous.Site }
 
 // Feedback returns the platform for which the last run wrote FeedbackFile. It returns "" if that run wrote none, or if the
 // file cannot be written for the given submissions, because their file names lack that platform's ids.
-func (m *Memory) Feedback(submissions []Submission) pages.Platform {
+func (m *StoredState) Feedback(submissions []Submission) pages.Platform {
 	platform := pages.RememberedFeedback(m.out, m.previous)
 	if pages.CheckFeedback(platform, toStored(submissions), "") != nil {
 		return ""

@@ -35,7 +35,7 @@ func TestWorkThatNoRunHasSeenGetsNoZeroAndStopsVerify(t *testing.T) {
 				class.write(test.file, test.text)
 			}
 			book, err := ReadGrades(class.plan.Out)
-			findErr := book.FindUnseen([]string{filepath.Join(class.dir, "own.sh")})
+			findErr := book.FindUngraded([]string{filepath.Join(class.dir, "own.sh")})
 			filled, fillErr := book.FillSheet(sheet, gradebook.Options{ZeroMissing: true})
 			verified, verifyErr := book.FillSheet(sheet, gradebook.Options{Verify: true})
 			if err := errors.Join(removeErr, err, findErr, fillErr, verifyErr); err != nil {

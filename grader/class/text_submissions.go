@@ -7,10 +7,10 @@ import (
 	"isrgrade/grader/class/students"
 )
 
-// TellTyped adds the students who typed text on the platform's page, instead of handing in a file, to
+// AddTextSubmissions adds the students who typed text on the platform's page, instead of handing in a file, to
 // gaps.Missing, the list of students without a submission. It uses their names from the roster if there is one.
 // If there are no such students, it returns gaps unchanged, even if gaps is nil.
-func TellTyped(typed []Submission, roster *Roster, gaps *students.RosterGaps) *students.RosterGaps {
+func AddTextSubmissions(typed []Submission, roster *Roster, gaps *students.RosterGaps) *students.RosterGaps {
 	if len(typed) > 0 && gaps == nil {
 		gaps = &students.RosterGaps{}
 	}

@@ -17,10 +17,10 @@ import (
 // A batch that is never started leaves no trace in the output folder. Before a sheet is filled or verified, the folder
 // of submissions is therefore compared with what the last run saw there.
 
-// FindUnseen looks for submissions that have arrived or changed since the last run, and checks whether those of refused
-// batches are still there, for [Grades.Class]. It skips the paths in except, which are the instructor's own
+// FindUngraded looks for submissions that have arrived or changed since the last run, and checks whether those of
+// refused batches are still there, for [Grades.Class]. It skips the paths in except, which are the instructor's own
 // files. It finds nothing in a folder or archive that is gone, or is closed to this user.
-func (b *Grades) FindUnseen(except []string) error {
+func (b *Grades) FindUngraded(except []string) error {
 	except = b.ownFiles(except)
 	b.store.Refused = stillWaiting(b.store.Refused, b.store.Shown, except)
 	b.Notices.Refused = b.store.Refused
@@ -32,8 +32,8 @@ func (b *Grades) FindUnseen(except []string) error {
 	if err != nil {
 		return fmt.Errorf("cannot tell whether %s has work that is not graded: %w", b.run.Folder, err)
 	}
-	b.unseen = b.unseenAmong(found.Submissions, b.run.Folder)
-	if gaps := TellTyped(found.Typed, Recall(b.out).storedRoster(), nil); gaps != nil {
+	b.ungraded = b.ungradedAmong(found.Submissions, b.run.Folder)
+	if gaps := AddTextSubmissions(found.TextSubmissions, LoadState(b.out).storedRoster(), nil); gaps != nil {
 		b.typedNow = gaps.Missing
 	}
 	return nil
@@ -41,12 +41,12 @@ func (b *Grades) FindUnseen(except []string) error {
 
 // ownFiles returns the instructor's files that the output folder knows of, and the given ones.
 func (b Grades) ownFiles(others []string) []string {
-	return append(slices.Clip(others), b.out, b.run.Config.Path, Recall(b.out).RosterFile())
+	return append(slices.Clip(others), b.out, b.run.Config.Path, LoadState(b.out).RosterFile())
 }
 
 // ungradedWork returns the work that holds its authors.
 func (b Grades) ungradedWork() []decision.Work {
-	all := slices.DeleteFunc(slices.Concat(b.unseen, b.store.Refused), func(w decision.Work) bool {
+	all := slices.DeleteFunc(slices.Concat(b.ungraded, b.store.Refused), func(w decision.Work) bool {
 		return slices.ContainsFunc(b.store.Refused, func(refused decision.Work) bool {
 			return refused.IsOtherExercise && refused.Digest == w.Digest
 		})
@@ -60,12 +60,12 @@ func (b Grades) ungradedWork() []decision.Work {
 	})
 }
 
-// unseenAmong returns those submissions of a folder or archive that are new to the output folder.
-func (b Grades) unseenAmong(submissions []Submission, folder string) (unseen []decision.Work) {
-	memory := Recall(b.out)
-	memory.AssignIDs(submissions)
-	roster := memory.storedRoster()
-	_ = memory.LinkDownload(Listing{Submissions: submissions}, roster) // what cannot be linked counts as new
+// ungradedAmong returns those submissions of a folder or archive that are new to the output folder.
+func (b Grades) ungradedAmong(submissions []Submission, folder string) (ungraded []decision.Work) {
+	state := LoadState(b.out)
+	state.AssignIDs(submissions)
+	roster := state.storedRoster()
+	_ = state.LinkDownload(Listing{Submissions: submissions}, roster) // what cannot be linked counts as new
 	if roster != nil {
 		roster.Join(submissions)
 	}
@@ -76,15 +76,15 @@ func (b Grades) unseenAmong(submissions []Submission, folder string) (unseen []d
 	for _, submission := range submissions {
 		last, _ := graded.Find(submission.ID)
 		submission.Choice = last.Choice
-		if digest, isUnseen := b.digestIfUnseen(submission, last); isUnseen {
+		if digest, isUngraded := b.digestIfUngraded(submission, last); isUngraded {
 			author := toStored([]Submission{submission})[0]
-			unseen = append(unseen, decision.Work{
+			ungraded = append(ungraded, decision.Work{
 				Author: author, Digest: digest, Folder: folder, Out: osfile.RealPath(b.out), IsWithClass: isWithClass,
 				IDs: roster.listed().AuthorIDs(author, present),
 			})
 		}
 	}
-	return unseen
+	return ungraded
 }
 
 // findIn finds the submissions in a folder or an archive. The function remove is never nil.
@@ -100,9 +100,9 @@ func findIn(path string, except []string) (found Listing, remove func(), err err
 	return found, found.Remove, err
 }
 
-// digestIfUnseen returns the digest of a submission's files, and reports whether they are new to the output folder. The
-// argument last is the submission with the same id in the last run, or the zero value.
-func (b Grades) digestIfUnseen(submission Submission, last students.Student) (digest string, isUnseen bool) {
+// digestIfUngraded returns the digest of a submission's files, and reports whether they are new to the output folder.
+// The argument last is the submission with the same id in the last run, or the zero value.
+func (b Grades) digestIfUngraded(submission Submission, last students.Student) (digest string, isUngraded bool) {
 	now := newJob(journal.Key{}, submission)
 	if last.IsAbsent() {
 		return now.key.Content, true
