@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/folder"
 	"isrgrade/grader/class/mirror"
 	"isrgrade/grader/class/refusal"
@@ -84,9 +85,14 @@ func (s *session) forgetWorksheets() {
 		return
 	}
 	present := students.NewDirectory(s.plan.currentStudents())
+	isInMirror := func(id string) bool { return present.Has(id) && !slices.Contains(s.plan.inOtherSections, id) }
+	if !s.previous.IsFromMoodle {
+		isOutdated := func(entry decision.Entry) bool { return isInMirror(entry.ID) }
+		s.store.SheetEntries = slices.DeleteFunc(slices.Clone(s.store.SheetEntries), isOutdated)
+	}
 	s.store.Rows = slices.Clone(s.store.Rows)
 	for i, row := range s.store.Rows {
-		if present.Has(row.ID) && !slices.Contains(s.plan.inOtherSections, row.ID) {
+		if isInMirror(row.ID) {
 			s.store.Rows[i].Submission = uploaded.SubmissionState{}
 			s.store.Rows[i].Snapshot.IsHandedIn = false
 			delete(s.store.Statuses, row.ID)
@@ -97,8 +103,8 @@ func (s *session) forgetWorksheets() {
 // LinkDownload gives the submissions of Moodle's download the ids that they got from the web service, where those
 // differ. A student who had no participant number then is recognized by the email address in the roster, which may be
 // nil. The error is a *refusal.Error if a new submission may be that of a student who is not recognized.
-func (m *StoredState) LinkDownload(found Listing, roster *Roster) error {
-	if m.previous.Moodle == "" || found.Mirror != nil {
+func (m *StoredState) LinkDownload(submissions []Submission, roster *Roster) error {
+	if m.previous.Moodle == "" {
 		return nil
 	}
 	ids, unlinked := map[string]string{}, "" // ids has the permanent id for the number in a download
@@ -110,8 +116,11 @@ func (m *StoredState) LinkDownload(found Listing, roster *Roster) error {
 			unlinked = s.Person().Label()
 		}
 	}
-	for i, submission := range found.Submissions {
+	for i, submission := range submissions {
 		number := numberOf(submission.Student)
+		if submission.Version.Moodle != "" { // a mirror has the right ids
+			continue
+		}
 		if number != "" && ids[number] == "" && unlinked != "" {
 			const remedy = "give the worksheet as --roster if it has email addresses, " +
 				"or first run batch without a folder, which learns the numbers"
@@ -119,11 +128,11 @@ func (m *StoredState) LinkDownload(found Listing, roster *Roster) error {
 				m.out, unlinked)
 		}
 		if submission.SharedID == "" {
-			found.Submissions[i].ID = cmp.Or(ids[number], submission.ID)
+			submissions[i].ID = cmp.Or(ids[number], submission.ID)
 		}
 	}
 	order := downloadname.IDOrder()
-	slices.SortStableFunc(found.Submissions, func(a, b Submission) int { return order(a.ID, b.ID) })
+	slices.SortStableFunc(submissions, func(a, b Submission) int { return order(a.ID, b.ID) })
 	return nil
 }
 

@@ -14,7 +14,7 @@ type MoodleStudent struct {
 	// Student has the user's own name and keys, and the id under which the results and decisions are stored. The members
 	// of a group share that id.
 	students.Student
-	Graded string // the [moodle.Submission.Version] that was graded; "" if nothing was
+	Graded string // the [moodle.SubmissionRecord.Version] that was graded; "" if nothing was
 }
 
 // MoodleAddress returns the address of the assignment that the output folder belongs to, or "" if it never read one.
@@ -25,7 +25,7 @@ func (b Grades) IsFromMoodle() bool { return b.run.IsFromMoodle }
 
 // MoodleStudents returns who each student of a class is in the output folder, by user id. The error is a *refusal.Error
 // if the folder belongs to another assignment, or if its last run graded files, whose versions are not known.
-func (b Grades) MoodleStudents(live *moodle.Class) (map[int64]MoodleStudent, error) {
+func (b Grades) MoodleStudents(live *moodle.ClassState) (map[int64]MoodleStudent, error) {
 	if err := b.run.CheckMoodle(b.out, live.Address.String()); err != nil {
 		return nil, err
 	}

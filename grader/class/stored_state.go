@@ -12,6 +12,7 @@ import (
 	"isrgrade/grader"
 	"isrgrade/grader/class/folder"
 	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/mirror"
 	"isrgrade/grader/class/pages"
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
@@ -68,8 +69,13 @@ func (m *StoredState) Title() string {
 	return m.previous.Title
 }
 
-// RosterFile returns the file that the stored roster was read from, or "".
-func (m *StoredState) RosterFile() string { return m.roster.File }
+// RosterFile returns the file that the stored roster was read from, or "". A mirror's is no file of the user.
+func (m *StoredState) RosterFile() string {
+	if filepath.Base(m.roster.File) == mirror.RosterFile {
+		return ""
+	}
+	return m.roster.File
+}
 
 // Roster reads the roster in file. It falls back on the stored copy if file is "", or if the copy was
 // made from file and file no longer exists. It returns nil if file is "" and there is no stored copy.

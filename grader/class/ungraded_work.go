@@ -65,7 +65,7 @@ func (b Grades) ungradedAmong(submissions []Submission, folder string) (ungraded
 	state := LoadState(b.out)
 	state.AssignIDs(submissions)
 	roster := state.storedRoster()
-	_ = state.LinkDownload(Listing{Submissions: submissions}, roster) // what cannot be linked counts as new
+	_ = state.LinkDownload(submissions, roster) // what cannot be linked counts as new
 	if roster != nil {
 		roster.Join(submissions)
 	}

@@ -55,6 +55,7 @@ func (p Plan) withUnselected(last manifest.Manifest, store decision.Store, resul
 			p.Roster = withKept(p.Roster, last.Roster, student)
 		}
 	}
+	p.Roster = students.WithDistinctIDs(p.Roster, toStored(p.Submissions)) // a kept group may have a student's number
 	order := downloadname.IDOrder()
 	slices.SortStableFunc(p.Submissions, func(a, b Submission) int { return order(a.ID, b.ID) })
 	return p, nil

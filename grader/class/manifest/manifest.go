@@ -37,8 +37,8 @@ type Manifest struct {
 	Key         journal.Key          `json:"key"`              // digests of the run's settings; Key.Content is empty
 	Submissions []students.Student   `json:"entries"`          // all submissions of the class, sorted by id
 	Roster      *students.RosterGaps `json:"roster,omitempty"` // where the roster and the submissions disagree
-	// Moodle is the address of the assignment that the folder belongs to, once a run has read it from Moodle's web service.
-	// IsFromMoodle is set if this run has.
+	// Moodle is the address of the assignment that the folder belongs to, once a run has read it from Moodle's web
+	// service. IsFromMoodle is set if this run has.
 	Moodle       string `json:"moodle,omitempty"`
 	IsFromMoodle bool   `json:"from_moodle,omitempty"`
 	// Out is the real path of the output folder at the time of the run, by which a copy is recognized.

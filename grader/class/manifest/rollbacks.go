@@ -73,7 +73,8 @@ func (m Manifest) RollbackAfter(change FileChange, store decision.Store, results
 	newest := m.Newest[change.ID]
 	order, isOrdered := change.Version.Compare(newest.Version)
 	isNewest := order > 0 || isOrdered && newest.Files == change.To || change.Version.HasProgramOf(newest.Version)
-	isNewest = isNewest || change.Version.Moodle != "" && order == 0 // Unlike a download, the web service is never out of date.
+	// Unlike a download, Moodle's web service is never out of date.
+	isNewest = isNewest || change.Version.Moodle != "" && order == 0
 	if isNewest && !last.Reverted {
 		return Rollback{}, false
 	}

@@ -52,7 +52,10 @@ func Into(own Target) *Merger {
 // Add merges one set of shards, or one folder with the whole class, into m.Run and m.Facts.
 func (m *Merger) Add(class FolderSet) error {
 	theirs, ours := class.run(), m.Run
-	if err := cmp.Or(ours.CheckMoodle(m.own.Source.Path, theirs.Moodle), m.checkIDs(class)); err != nil {
+	if err := ours.CheckMoodle(m.own.Source.Path, theirs.Moodle); err != nil {
+		return err
+	}
+	if err := cmp.Or(m.checkIDs(class)); err != nil {
 		return err
 	}
 	m.addResults(class, theirs)

@@ -17,7 +17,7 @@ import (
 
 // A reading is a class as Moodle showed it at one time.
 type reading struct {
-	class *moodle.Class
+	class *moodle.ClassState
 	due   map[int64]time.Time // each student's own date; it lacks those that could not be read
 	now   time.Time
 }
@@ -64,7 +64,7 @@ func (r reading) describe(earlier Earlier) *description {
 }
 
 // whyNoProgram returns why some work cannot be graded, or "".
-func whyNoProgram(work moodle.Submission) string {
+func whyNoProgram(work moodle.SubmissionRecord) string {
 	switch files := work.Files(); {
 	case work.HasWork() && len(files) == 0:
 		return students.TextAlone
@@ -147,6 +147,6 @@ func lateText(delay time.Duration) (text string) {
 
 // dueNote says why some due dates are unknown, and what follows from that.
 func dueNote(unknown int, err error) string {
-	const text = "the due date of %s cannot be read, so their lateness is not known, and none of them is offered a zero: %v"
+	const text = "the due date of %s cannot be read, so isrgrade calls no new work of theirs late, and gives no zero: %v"
 	return fmt.Sprintf(text, textfmt.Plural(unknown, "student", "students"), err)
 }

@@ -15,12 +15,12 @@ import (
 var due = time.Date(2026, 12, 29, 22, 0, 0, 0, time.UTC)
 
 // work returns a submission with one file of the given size, or with only text if that is negative.
-func work(status string, afterDue time.Duration, size int) moodle.Submission {
+func work(status string, afterDue time.Duration, size int) moodle.SubmissionRecord {
 	plugins := fmt.Sprintf(`[{"type":"file","fileareas":[{"files":[{"filename":"a.c","filesize":%d}]}]}]`, size)
 	if size < 0 {
 		plugins = `[{"type":"onlinetext","editorfields":[{"text":"hello"}]}]`
 	}
-	s := moodle.Submission{Status: status, TimeModified: due.Add(afterDue)}
+	s := moodle.SubmissionRecord{Status: status, TimeModified: due.Add(afterDue)}
 	if err := json.Unmarshal([]byte(plugins), &s.Plugins); err != nil {
 		panic(err)
 	}
@@ -33,12 +33,12 @@ func TestWhatIsSaidOfAStudent(t *testing.T) {
 		isDraft, isMissing, noZero bool
 	}
 	late := work("submitted", 2*time.Hour, 1)
-	graded := func(s moodle.Submission) []students.Student {
+	graded := func(s moodle.SubmissionRecord) []students.Student {
 		return []students.Student{{ID: "9", Late: "1 hour late", Version: students.Version{Moodle: s.Version()}}}
 	}
 	own := func(afterDue time.Duration) map[int64]time.Time { return map[int64]time.Time{5: due.Add(afterDue)} }
 	for name, c := range map[string]struct {
-		work    moodle.Submission
+		work    moodle.SubmissionRecord
 		due     map[int64]time.Time
 		earlier []students.Student
 		want    facts
@@ -53,17 +53,18 @@ func TestWhatIsSaidOfAStudent(t *testing.T) {
 		"date unknown, in time":   {work("submitted", 0, 1), nil, nil, facts{}},
 		"date unknown, same work": {late, nil, graded(late), facts{late: "1 hour late"}},
 		"date unknown, new work":  {late, nil, graded(work("submitted", 0, 1)), facts{mayBeLate: "2 hours late"}},
-		"nothing":                 {moodle.Submission{}, own(0), nil, facts{isMissing: true}},
-		"nothing, with time left": {moodle.Submission{}, own(48 * time.Hour), nil, facts{isMissing: true, noZero: true}},
-		"nothing, date unknown":   {moodle.Submission{}, nil, nil, facts{isMissing: true, noZero: true}},
+		"nothing":                 {moodle.SubmissionRecord{}, own(0), nil, facts{isMissing: true}},
+		"nothing, has time":       {moodle.SubmissionRecord{}, own(48 * time.Hour), nil, facts{isMissing: true, noZero: true}},
+		"nothing, date unknown":   {moodle.SubmissionRecord{}, nil, nil, facts{isMissing: true, noZero: true}},
 		"only text":               {work("submitted", 0, -1), own(0), nil, facts{isMissing: true, note: students.TextAlone}},
 		"a huge file": {work("submitted", 0, 1<<30), own(0), nil,
 			facts{isMissing: true, note: "handed in more than 128 MiB, which is not downloaded"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			class := &moodle.Class{DueDate: due, Students: []moodle.Student{{UserID: 5, Number: 9, Work: c.work}}}
+			class := &moodle.ClassState{DueDate: due, Students: []moodle.Student{{UserID: 5, Number: 9, Work: c.work}}}
 			d := reading{class, c.due, due.Add(24 * time.Hour)}.describe(Earlier{Submissions: c.earlier})
-			got := facts{mayBeLate: d.Gaps.PossibleLateness("9"), isDraft: d.Gaps.Drafts != nil, noZero: d.Gaps.WithoutZero != nil}
+			got := facts{isDraft: d.Gaps.Drafts != nil, noZero: d.Gaps.WithoutZero != nil}
+			got.mayBeLate = d.Gaps.PossibleLateness("9")
 			if got.isMissing = d.Submissions == nil; got.isMissing {
 				got.note = d.Gaps.Missing[0].Note
 			} else {
@@ -92,6 +93,7 @@ func TestLateText(t *testing.T) {
 
 func TestIDsAndFolders(t *testing.T) {
 	ada := moodle.Student{UserID: 5, FullName: "Ada_L", Number: 9, GroupID: 2, GroupName: "Red"}
+	blindTeams := moodle.Assignment{TeamSubmission: true, BlindMarking: true}
 	plain, teams := moodle.Assignment{}, moodle.Assignment{TeamSubmission: true}
 	for name, c := range map[string]struct {
 		assignment moodle.Assignment
@@ -105,12 +107,13 @@ func TestIDsAndFolders(t *testing.T) {
 		"had only points before": {plain, ada, students.Student{ID: "u5"}, "9", "Ada L_9"},
 		"blind":                  {moodle.Assignment{BlindMarking: true}, ada, students.Student{}, "9", "Participant_9"},
 		"a group":                {teams, ada, students.Student{ID: "u5", Program: "x"}, "2", "Red_2"},
-		"a blind group":          {moodle.Assignment{TeamSubmission: true, BlindMarking: true}, ada, students.Student{}, "2", "Red_2"},
+		"a blind group":          {blindTeams, ada, students.Student{}, "2", "Red_2"},
 		"the default group":      {teams, moodle.Student{UserID: 5}, students.Student{}, "Default group", "Default group"},
 		"in German": {teams, moodle.Student{UserID: 5},
 			students.Student{ID: "Standard", Program: "Standard_assignsubmission_file"}, "Standard", "Standard"},
 	} {
-		id, folder := Earlier{Gone: []students.Student{c.earlier}}.place(&moodle.Class{Assignment: c.assignment}, c.student)
+		earlier := Earlier{Gone: []students.Student{c.earlier}}
+		id, folder := earlier.place(&moodle.ClassState{Assignment: c.assignment}, c.student)
 		if id != c.id || folder != c.folder+"_assignsubmission_file" {
 			t.Errorf("%s: got %q in %q; want %q in %q", name, id, folder, c.id, c.folder)
 		}
@@ -118,7 +121,7 @@ func TestIDsAndFolders(t *testing.T) {
 }
 
 func TestTheRosterHasEachPersonsKeys(t *testing.T) {
-	class := &moodle.Class{Students: []moodle.Student{
+	class := &moodle.ClassState{Students: []moodle.Student{
 		{UserID: 5, Number: 9, Email: "ada@example.com"}, {UserID: 6, Number: 10, Email: "family@example.com"},
 		{UserID: 7, Email: "Family@example.com", FullName: "a,\"b\n"}, {UserID: 8, Number: 11},
 	}}
@@ -143,7 +146,8 @@ func TestTheRosterHasEachPersonsKeys(t *testing.T) {
 func TestFilesAreLinkedByNumberOrNotAtAll(t *testing.T) {
 	const file = "_assignsubmission_file"
 	type setting struct{ isTeam, isPartial bool }
-	plain, teams := setting{}, setting{isTeam: true}
+	plain, teams, section := setting{}, setting{isTeam: true}, setting{isPartial: true}
+	mirrored := students.Student{ID: "u8", Program: "x", Version: students.Version{Moodle: "v"}}
 	for name, c := range map[string]struct {
 		setting
 		graded      students.Student
@@ -154,18 +158,18 @@ func TestFilesAreLinkedByNumberOrNotAtAll(t *testing.T) {
 		"a suspended one":         {plain, students.Student{ID: "10", Program: "Ben_10" + file}, "", true},
 		"has a user's id":         {plain, students.Student{ID: "u5", Program: "Ada_9" + file}, "", true},
 		"only the name fits":      {plain, students.Student{ID: "77", Program: "Ada_77" + file}, "", false},
-		"the same, in a section":  {setting{isPartial: true}, students.Student{ID: "77", Program: "Ada_77" + file}, "", false},
+		"the same, in a section":  {section, students.Student{ID: "77", Program: "Ada_77" + file}, "", false},
 		"a plain file":            {plain, students.Student{ID: "9", Program: "9.c"}, "", false},
 		"in two downloads":        {plain, students.Student{ID: "tue/9", Program: "tue/Ada_9" + file}, "", false},
 		"points without work":     {plain, students.Student{ID: "9"}, "", true},
-		"from the web service":    {plain, students.Student{ID: "u8", Program: "x", Version: students.Version{Moodle: "v"}}, "", true},
+		"from the web service":    {plain, mirrored, "", true},
 		"a group":                 {teams, students.Student{ID: "2", Program: "Red_2" + file}, "9", true},
 		"another's worksheet":     {teams, students.Student{ID: "2", Program: "Red_2" + file}, "77", false},
 		"an unknown group":        {teams, students.Student{ID: "9", Program: "Red_9" + file}, "", false},
 		"another section's group": {setting{true, true}, students.Student{ID: "3", Program: "Blue_3" + file}, "", true},
 		"the default group":       {teams, students.Student{ID: "Default group", Program: "Default group" + file}, "", true},
 	} {
-		class := &moodle.Class{TeamSubmission: c.isTeam, IsPartial: c.isPartial, Numbers: []int64{9, 10}}
+		class := &moodle.ClassState{TeamSubmission: c.isTeam, IsPartial: c.isPartial, Numbers: []int64{9, 10}}
 		class.Students = []moodle.Student{{UserID: 5, FullName: "Ada", Number: 9, GroupID: 2, GroupName: "Red"}}
 		earlier := Earlier{Submissions: []students.Student{c.graded}}
 		earlier.Rows = uploaded.Rows{{Snapshot: uploaded.Snapshot{Participant: c.participant}}}

@@ -42,7 +42,7 @@ func (p Person) Student() students.Student {
 }
 
 // People returns the students of a class by their user ids. An address that several share identifies nobody.
-func (e Earlier) People(class *moodle.Class) map[int64]Person {
+func (e Earlier) People(class *moodle.ClassState) map[int64]Person {
 	firstKeys, owners := map[string]string{}, map[string]int{}
 	for _, row := range e.Rows {
 		if key := cmp.Or(row.Keys...); key != row.Snapshot.Participant {
@@ -68,7 +68,7 @@ func (e Earlier) People(class *moodle.Class) map[int64]Person {
 }
 
 // rosterOf returns the roster of a class as CSV. Its key columns are read in the order of [Person.Student].
-func rosterOf(class *moodle.Class, people map[int64]Person, late map[int64]string) []byte {
+func rosterOf(class *moodle.ClassState, people map[int64]Person, late map[int64]string) []byte {
 	rows := [][]string{{"Identifier", "Full name", "ID number", "Login", "Email address", "Late"}}
 	if class.TeamSubmission {
 		rows[0] = append(rows[0], "Group")
@@ -87,7 +87,7 @@ func groupName(s moodle.Student) string { return cmp.Or(s.GroupName, "Default gr
 
 // place returns the id of a student's submission, and the name of its folder. An id that the output folder has given
 // stays, although Moodle may have a number for the student by now, or call the default group otherwise.
-func (e Earlier) place(class *moodle.Class, s moodle.Student) (id, folder string) {
+func (e Earlier) place(class *moodle.ClassState, s moodle.Student) (id, folder string) {
 	const suffix = "_assignsubmission_file"
 	known := slices.Concat(e.Submissions, e.Gone)
 	user := downloadname.UserID(s.UserID)
@@ -125,7 +125,7 @@ func authorName(name string) string {
 
 // checkLinks returns a *refusal.Error unless the numbers in all files that were read before are those of this
 // assignment. Names prove nothing, since two students can share one.
-func (e Earlier) checkLinks(class *moodle.Class) error {
+func (e Earlier) checkLinks(class *moodle.ClassState) error {
 	const remedy = "go on with the files, or give another output folder; " +
 		"if only a few submissions are not from this assignment, run batch on the download without them first"
 	isKnown := map[string]bool{}

@@ -1,5 +1,6 @@
 // Package mirror keeps a copy of the work in a Moodle assignment. The copy is a folder with the names of Moodle's own
-// download, so that the same work has the same id and digest on both routes. Its [Index] has what a worksheet would add.
+// download, so that the same work has the same id and digest on both routes. Its [Index] has what a worksheet would
+// add.
 package mirror
 
 import (
@@ -12,9 +13,11 @@ import (
 	"isrgrade/internal/osfile"
 )
 
+// RosterFile is the name of the file in a mirror that lists the students, in the form of a roster.
+const RosterFile = ".participants.csv"
+
 const (
-	indexFile  = ".isrgrade-moodle.json"
-	RosterFile = ".participants.csv"
+	indexFile = ".isrgrade-moodle.json"
 	// markerSuffix ends the name of a hidden file that exists while a submission's folder is complete, and says which
 	// version that has.
 	markerSuffix = ".version"

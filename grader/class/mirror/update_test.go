@@ -175,7 +175,8 @@ func TestAnIncompleteMirrorIsNotRead(t *testing.T) {
 }
 
 func TestAStudentsNameIsNoPath(t *testing.T) {
-	for _, name := range []string{"../../x", "/", `..\..`, ".", "a_6_assignsubmission_file", "\x1b\x00", strings.Repeat("ü", 300)} {
+	long := strings.Repeat("ü", 300)
+	for _, name := range []string{"../../x", "/", `..\..`, ".", "a_6_assignsubmission_file", "\x1b\x00", long} {
 		c := newCourse(t, fakemoodle.Settings{})
 		c.HandIn(c.Enroll(fakemoodle.Student{First: name, Last: "."}), fakemoodle.Work{Files: fakemoodle.Files{"a.c": "a"}})
 		c.expect(1, map[string]string{"u5/a.c": "a"})

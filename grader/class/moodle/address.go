@@ -19,8 +19,8 @@ type Address struct {
 	Module int64  // the course module's id, which is the "id" in the page's address
 }
 
-// ParseAddress reads the address of an assignment's page, as a browser shows it. Its errors do not quote the text, which
-// might hold a password.
+// ParseAddress reads the address of an assignment's page, as a browser shows it. Its errors do not quote the text,
+// which might hold a password.
 func ParseAddress(text string) (Address, error) {
 	page, err := url.Parse(strings.TrimSpace(text))
 	if err != nil || page.Hostname() == "" || page.User != nil || path.Clean(page.Path) != page.Path {

@@ -15,7 +15,7 @@ func TestParseAddress(t *testing.T) {
 	}{
 		"plain":              {"https://lms.example.edu" + page + "?id=7", Address{"https://lms.example.edu", 7}},
 		"in a subfolder":     {"https://example.edu/a/moodle" + page + "?id=7", Address{"https://example.edu/a/moodle", 7}},
-		"the grading table":  {" https://example.edu" + page + "?action=grading&id=7#top\n", Address{"https://example.edu", 7}},
+		"the grading table":  {" https://x.example" + page + "?action=grading&id=7#a\n", Address{"https://x.example", 7}},
 		"another spelling":   {"HTTPS://Example.EDU:443" + page + "?id=7", Address{"https://example.edu", 7}},
 		"on loopback":        {"http://127.0.0.1:8080" + page + "?id=7", Address{"http://127.0.0.1:8080", 7}},
 		"on IPv6 loopback":   {"http://[::1]" + page + "?id=7", Address{"http://[::1]", 7}},
@@ -80,7 +80,8 @@ func checkAddress(t interface{ Errorf(string, ...any) }, text string) {
 }
 
 func TestAnAddressIsReadAsItIsWritten(t *testing.T) {
-	pattern := rapid.StringMatching(`https?://(localhost|[a-cA.]{1,4})(:(80|443|))?(/[a.% ü20]{0,3}){0,2}/mod/assign/view\.php\?id=[0-9]`)
+	const site = `https?://(localhost|[a-cA.]{1,4})(:(80|443|))?(/[a.% ü20]{0,3}){0,2}`
+	pattern := rapid.StringMatching(site + `/mod/assign/view\.php\?id=[0-9]`)
 	rapid.Check(t, func(t *rapid.T) { checkAddress(t, pattern.Draw(t, "address")) })
 }
 

@@ -97,7 +97,7 @@ func (c *Client) Assignment(ctx context.Context, module int64) (Assignment, erro
 
 // lists holds the reply of one of the functions that list something for an assignment.
 type lists struct {
-	Submissions []Submission
+	Submissions []SubmissionRecord
 	Grades      []Grade
 	Mappings    []struct{ ID, UserID int64 }
 	UserFlags   []struct {

@@ -8,8 +8,8 @@ import (
 	"time"
 )
 
-// A Class is an assignment with the students whom the teacher may grade. Suspended students are not among them.
-type Class struct {
+// A ClassState is an assignment with the students whom the teacher may grade. Suspended students are not among them.
+type ClassState struct {
 	Assignment
 	Address  Address
 	Students []Student // in the order of their user ids
@@ -18,7 +18,8 @@ type Class struct {
 	IsPartial bool
 }
 
-// A Student is a participant of an assignment. Under blind marking, the name is "Participant N", and there is no address.
+// A Student is a participant of an assignment. Under blind marking, the name is "Participant N", and there is no
+// address.
 type Student struct {
 	UserID                    int64 `json:"id"`
 	FullName                  string
@@ -29,11 +30,11 @@ type Student struct {
 	Submitted bool
 
 	// Number is the N of "Participant N" in Moodle's downloads. It is 0 until Moodle has needed one.
-	Number        int64      `json:"-"`
-	Newest        Submission `json:"-"` // the newest attempt, which may be empty; the group's, in a group's assignment
-	Work          Submission `json:"-"` // the newest attempt that has work, or the zero value
-	Extension     time.Time  `json:"-"` // zero for none
-	WorkflowState string     `json:"-"`
+	Number        int64            `json:"-"`
+	Newest        SubmissionRecord `json:"-"` // the student's or group's newest attempt, which may be empty
+	Work          SubmissionRecord `json:"-"` // the newest attempt that has work, or the zero value
+	Extension     time.Time        `json:"-"` // zero for none
+	WorkflowState string           `json:"-"`
 }
 
 // With returns the student with the attempts and the extension of a newer status.
@@ -46,13 +47,13 @@ func (s Student) With(status Status) Student {
 
 // Class reads the assignment of a course module and its students. That takes six requests, one more for each 100
 // students whose attempt was reopened, and a few more if the assignment has separate groups.
-func (c *Client) Class(ctx context.Context, module int64) (*Class, error) {
+func (c *Client) Class(ctx context.Context, module int64) (*ClassState, error) {
 	a, err := c.Assignment(ctx, module)
 	if err != nil {
 		return nil, err
 	}
-	class := &Class{Assignment: a, Address: Address{c.site, module}}
-	for _, step := range []func(context.Context, *Class) error{c.readStudents, c.readFlags, c.readWork} {
+	class := &ClassState{Assignment: a, Address: Address{c.site, module}}
+	for _, step := range []func(context.Context, *ClassState) error{c.readStudents, c.readFlags, c.readWork} {
 		if err := step(ctx, class); err != nil {
 			return nil, err
 		}
@@ -61,7 +62,7 @@ func (c *Client) Class(ctx context.Context, module int64) (*Class, error) {
 }
 
 // readStudents lists the participants. A teacher who is limited to some groups must ask for each of them.
-func (c *Client) readStudents(ctx context.Context, class *Class) error {
+func (c *Client) readStudents(ctx context.Context, class *ClassState) error {
 	type allowed struct {
 		Groups             []struct{ ID int64 }
 		CanAccessAllGroups bool
@@ -96,7 +97,7 @@ func (c *Client) readStudents(ctx context.Context, class *Class) error {
 }
 
 // readFlags adds the participants' numbers, the extensions and the states of the workflow.
-func (c *Client) readFlags(ctx context.Context, class *Class) error {
+func (c *Client) readFlags(ctx context.Context, class *ClassState) error {
 	numbers, err := c.list(ctx, "mod_assign_get_user_mappings", class.Assignment)
 	if err != nil {
 		return err
@@ -121,7 +122,7 @@ func (c *Client) readFlags(ctx context.Context, class *Class) error {
 }
 
 // Student returns the student with a user id, or nil.
-func (class *Class) Student(user int64) *Student {
+func (class *ClassState) Student(user int64) *Student {
 	byID := func(s Student, user int64) int { return cmp.Compare(s.UserID, user) }
 	if at, isFound := slices.BinarySearchFunc(class.Students, user, byID); isFound {
 		return &class.Students[at]
@@ -131,13 +132,13 @@ func (class *Class) Student(user int64) *Student {
 
 // readWork adds the submissions. Moodle lists only the newest attempts, so it asks for the status of each student whose
 // work may be in an older one, and of each who has submitted, but has no work in the list.
-func (c *Client) readWork(ctx context.Context, class *Class) error {
+func (c *Client) readWork(ctx context.Context, class *ClassState) error {
 	listed, err := c.list(ctx, "mod_assign_get_submissions", class.Assignment)
 	if err != nil {
 		return err
 	}
 	type owner struct{ user, group int64 }
-	newest := map[owner]Submission{}
+	newest := map[owner]SubmissionRecord{}
 	for _, submission := range listed.Submissions {
 		newest[owner{submission.UserID, submission.GroupID}] = submission
 	}

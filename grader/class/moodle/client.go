@@ -1,8 +1,8 @@
 // Package moodle is a client of Moodle's web service, for what a teacher does with one assignment.
 //
 // The token goes only to the client's site, over https or on loopback, and in the body of a request. No redirect is
-// followed, and no error has the token. Reads are retried with backoff. Writes are never repeated, since a grade can use
-// up a student's attempt.
+// followed, and no error has the token. Reads are retried with backoff. Writes are never repeated, since a grade can
+// use up a student's attempt.
 package moodle
 
 import (
@@ -180,9 +180,11 @@ func (c *Client) read[T any](ctx context.Context, function string, arguments arg
 	return c.retrying(ctx, func() (T, error) { return c.call[T](ctx, function, arguments) })
 }
 
-// readEach calls a function for each user, with many calls in one request. The arguments are numbers, and get the user's
-// id as "userid". Moodle stops at the first error, which is returned with the values so far.
-func (c *Client) readEach[T any](ctx context.Context, function string, arguments args, users []int64) (map[int64]T, error) {
+// readEach calls a function for each user, with many calls in one request. The arguments are numbers, and get the
+// user's id as "userid". Moodle stops at the first error, which is returned with the values so far.
+func (c *Client) readEach[T any](
+	ctx context.Context, function string, arguments args, users []int64,
+) (map[int64]T, error) {
 	values := map[int64]T{}
 	for bundle := range slices.Chunk(users, bundleSize) {
 		requests := args{}

@@ -143,7 +143,8 @@ func TestErrorsOfAnUpload(t *testing.T) {
 		`[]`: ErrBadReply,
 	} {
 		client, _ := serve(t, cannedReply{body: body})
-		if draft, err := client.Upload(t.Context(), 0, File{Name: "a"}, nil); !errors.Is(err, want) || err == nil && draft != 7 {
+		draft, err := client.Upload(t.Context(), 0, File{Name: "a"}, nil)
+		if !errors.Is(err, want) || err == nil && draft != 7 {
 			t.Errorf("%s: got %d, %v; want %v", body, draft, err, want)
 		}
 	}

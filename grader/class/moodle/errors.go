@@ -20,7 +20,7 @@ const (
 	ErrNoRights          Error = "this account may not grade the assignment"
 	ErrUnknownAssignment Error = "Moodle has no such assignment"
 	ErrNoStudents        Error = "Moodle lists no student whom this account may grade"
-	ErrFilteredOut       Error = "a filter hides students; clear it on the page Submissions in Moodle, and try again"
+	ErrFilteredOut       Error = "Moodle hides the students who fail your filter on its page Submissions, so clear that"
 	ErrNotSaved          Error = "Moodle did not save the grade"
 	ErrFileChanged       Error = "a file is not the one that Moodle has listed"
 	ErrTooLarge          Error = "a file or reply is too large"

@@ -49,7 +49,8 @@ func (c *Client) checkDownload(file File, reply response) error {
 }
 
 // Upload adds a file to a draft, which is a private area of the teacher, and returns the draft's id. The draft 0 is a
-// new one. Of file, only the name and the folder count. No student sees a draft, so a caller may start over after an error.
+// new one. Of file, only the name and the folder count. No student sees a draft, so a caller may start over after an
+// error.
 func (c *Client) Upload(ctx context.Context, draft int64, file File, content []byte) (int64, error) {
 	var body bytes.Buffer // writing to it cannot fail
 	form := multipart.NewWriter(&body)

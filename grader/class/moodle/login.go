@@ -48,8 +48,8 @@ func (c *Client) PublicConfig(ctx context.Context) (PublicConfig, error) {
 // UsesBrowser reports whether the site has single sign-on, so that it takes no password.
 func (p PublicConfig) UsesBrowser() bool { return p.TypeOfLogin > 1 }
 
-// LaunchPage returns the page of the site that shows a link with the token after a login in the browser. The passport is
-// a random text, which ties the link to this request.
+// LaunchPage returns the page of the site that shows a link with the token after a login in the browser. The passport
+// is a random text, which ties the link to this request.
 func (p PublicConfig) LaunchPage(site, passport string) string {
 	page := p.LaunchURL // An administrator can rename the folder "admin".
 	if !isOfSite(site, page) {

@@ -9,7 +9,7 @@ import (
 
 // An Attempt is a submission with the grade and feedback that one student has for it.
 type Attempt struct {
-	Submission      Submission
+	Submission      SubmissionRecord
 	Grade           Grade // the zero value if there is none
 	FeedbackPlugins plugins
 }
@@ -17,8 +17,8 @@ type Attempt struct {
 // FeedbackFiles returns the feedback files of all teachers.
 func (a Attempt) FeedbackFiles() []File { return a.FeedbackPlugins.files() }
 
-// A Status is all that Moodle tells about one student's attempts. Moodle leaves out the grade and feedback of the newest
-// attempt while the student cannot see them, as before a marking workflow has released them.
+// A Status is all that Moodle tells about one student's attempts. Moodle leaves out the grade and feedback of the
+// newest attempt while the student cannot see them, as before a marking workflow has released them.
 type Status struct {
 	Newest        Attempt // of the group, in a group's assignment
 	Previous      []Attempt
@@ -40,7 +40,7 @@ func (s Status) Work() (work Attempt) {
 func (c *Client) Statuses(ctx context.Context, a Assignment, users ...int64) (map[int64]Status, error) {
 	type replies struct {
 		LastAttempt *struct {
-			Submission, TeamSubmission Submission
+			Submission, TeamSubmission SubmissionRecord
 			ExtensionDueDate           time.Time
 			GradingStatus              string
 		}
@@ -70,8 +70,8 @@ func (c *Client) Statuses(ctx context.Context, a Assignment, users ...int64) (ma
 }
 
 // DueDates reads each student's own due date, with one request for 100 students. That is the extension, or else the
-// override, or else the assignment's date; it is zero if there is none. After an error such as [ErrFilteredOut], the map
-// has the dates that could be read.
+// override, or else the assignment's date; it is zero if there is none. After an error such as [ErrFilteredOut], the
+// map has the dates that could be read.
 func (c *Client) DueDates(ctx context.Context, a Assignment, students ...Student) (map[int64]time.Time, error) {
 	dates := map[int64]time.Time{}
 	var users []int64

@@ -37,8 +37,8 @@ func (all plugins) files() (files []File) {
 	return files
 }
 
-// A Submission is one attempt of a student or group. The zero value stands for none.
-type Submission struct {
+// A SubmissionRecord is one attempt of a student or group. The zero value stands for none.
+type SubmissionRecord struct {
 	ID              int64
 	UserID, GroupID int64  // UserID is 0 for the submission of a group
 	Attempt         int    `json:"attemptnumber"` // counted from 0
@@ -48,10 +48,10 @@ type Submission struct {
 }
 
 // Files returns the files that were handed in.
-func (s Submission) Files() []File { return s.Plugins.files() }
+func (s SubmissionRecord) Files() []File { return s.Plugins.files() }
 
 // Text returns the HTML that the student has typed into Moodle, or "".
-func (s Submission) Text() string {
+func (s SubmissionRecord) Text() string {
 	for _, plugin := range s.Plugins {
 		if plugin.Type == "onlinetext" && len(plugin.EditorFields) > 0 {
 			return plugin.EditorFields[0].Text
@@ -61,14 +61,14 @@ func (s Submission) Text() string {
 }
 
 // HasWork reports whether the attempt has files or text.
-func (s Submission) HasWork() bool { return len(s.Files()) > 0 || s.Text() != "" }
+func (s SubmissionRecord) HasWork() bool { return len(s.Files()) > 0 || s.Text() != "" }
 
 // IsDraft reports whether the student has yet to press Submit.
-func (s Submission) IsDraft() bool { return s.Status == "draft" }
+func (s SubmissionRecord) IsDraft() bool { return s.Status == "draft" }
 
 // Version returns a string that changes whenever the student hands in again, or "" if there is no work. A new
 // submission keeps the id, the attempt and the files' addresses, so the times and sizes have to tell.
-func (s Submission) Version() string {
+func (s SubmissionRecord) Version() string {
 	if !s.HasWork() {
 		return ""
 	}
@@ -82,7 +82,7 @@ func (s Submission) Version() string {
 
 // Lateness returns how long after a due date the work was last changed. It is 0 for work that was in time, and if there
 // is no work or no date.
-func (s Submission) Lateness(due time.Time) time.Duration {
+func (s SubmissionRecord) Lateness(due time.Time) time.Duration {
 	if due.IsZero() || !s.HasWork() {
 		return 0
 	}

@@ -189,10 +189,9 @@ func batchPlan(
 	c.PrintNotes(slices.Concat(notes, state.Notes, store.Notes, settings.Notes, cfg.EditionNotes(),
 		cfg.HiddenAdvice()))
 	return class.Plan{
-		Site: site, Title: cmp.Or(cfg.Title, defaultTitle(folder, found)), Mirror: found.Mirror,
-		Date:   time.Now().Format(time.DateOnly),
+		Site: site, Title: cmp.Or(cfg.Title, defaultTitle(folder, found)), Date: time.Now().Format(time.DateOnly),
 		Folder: config.Absolute(found.Folder), Submissions: found.Submissions, Total: settings.Total,
-		Students: students.roster, Roster: students.unmatched,
+		Students: students.roster, Roster: students.unmatched, Mirror: found.Mirror,
 		Track: cfg.Track, Tracks: config.FindTrack, Cases: store.Sets, Grading: grading, Warnings: settings.Warnings,
 		Shard: shard, Only: ctx.StringSlice("only"), Regrade: ctx.Bool("regrade"), Jobs: settings.Jobs,
 		// ToolsMemory is the file that caches the versions of compilers and interpreters between runs.

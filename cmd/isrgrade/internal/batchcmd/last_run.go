@@ -210,31 +210,30 @@ func matchStudents(cfg config.Config, state *class.StoredState, found class.List
 		cfg.Roster = "" // selects the stored copy
 	}
 	if found.Mirror != nil {
-		if s.roster, s.unmatched, err = mirrorRoster(cfg, state, found); err != nil {
-			return s, err
-		}
-	} else if cfg.Roster != "" || cfg.Origin("roster") != config.FromFlag {
-		if s.roster, err = state.Roster(cfg.Roster); err != nil {
-			if cfg.Origin("roster") == config.FromFile {
-				err = fmt.Errorf("%s: %w", cfg.Where("roster"), err)
-			}
-			return s, err
-		}
-		if err := state.LinkDownload(found, s.roster); err != nil {
-			return s, err
-		}
-		if s.roster != nil {
-			// This also gives the submissions their students' names.
-			if s.unmatched, err = state.JoinRoster(s.roster, found.Submissions); err != nil {
-				return s, err
-			}
-		} else {
-			// There is no roster file. Older releases stored only the names that a roster gave to the submissions, so reuse
-			// those.
-			s.unmatched = state.RestoreNames(found.Submissions)
-		}
-	} else if err := state.LinkDownload(found, nil); err != nil {
+		return mirrorStudents(cfg, state, found)
+	}
+	isDiscarded := cfg.Roster == "" && cfg.Origin("roster") == config.FromFlag
+	if !isDiscarded {
+		s.roster, err = state.Roster(cfg.Roster)
+	}
+	if err != nil && cfg.Origin("roster") == config.FromFile {
+		err = fmt.Errorf("%s: %w", cfg.Where("roster"), err)
+	}
+	if err != nil {
 		return s, err
+	}
+	if err := state.LinkDownload(found.Submissions, s.roster); err != nil {
+		return s, err
+	}
+	if s.roster != nil {
+		// This also gives the submissions their students' names.
+		if s.unmatched, err = state.JoinRoster(s.roster, found.Submissions); err != nil {
+			return s, err
+		}
+	} else if !isDiscarded {
+		// There is no roster file. Older releases stored only the names that a roster gave to the submissions, so reuse
+		// those.
+		s.unmatched = state.RestoreNames(found.Submissions)
 	}
 	// Add the students who typed text into the learning platform instead of uploading files.
 	s.unmatched = class.AddTextSubmissions(found.TextSubmissions, s.roster, s.unmatched)

@@ -16,7 +16,6 @@ import (
 	"isrgrade/grader/class"
 	"isrgrade/grader/class/mirror"
 	"isrgrade/grader/class/moodle"
-	"isrgrade/grader/class/students"
 	"isrgrade/internal/suggest"
 )
 
@@ -67,12 +66,11 @@ func updateMirror(c *console.Console, ctx *cli.Context, cfg config.Config, state
 	return err
 }
 
-// mirrorRoster returns the students as Moodle lists them, which takes the place of any other roster.
-func mirrorRoster(
-	cfg config.Config, state *class.StoredState, found class.Listing,
-) (*class.Roster, *students.RosterGaps, error) {
+// mirrorStudents returns the students as Moodle lists them, which takes the place of any other roster.
+func mirrorStudents(cfg config.Config, state *class.StoredState, found class.Listing) (s studentRecords, err error) {
 	if cfg.Roster != "" {
 		state.Notes = append(state.Notes, "the students come from Moodle, so the roster "+cfg.Roster+" is not read")
 	}
-	return found.MirrorRoster()
+	s.roster, s.unmatched, err = found.MirrorRoster()
+	return s, err
 }
