@@ -166,18 +166,27 @@ func (c *Client) request[T any](ctx context.Context, script, contentType, body s
 // args are the arguments of a function of the web service. An element of a list has a name such as "ids[0]".
 type args map[string]any
 
-// call calls a function of the web service once.
-func (c *Client) call[T any](ctx context.Context, function string, arguments args) (T, error) {
-	form := url.Values{"wstoken": {c.token}, "wsfunction": {function}, "moodlewsrestformat": {"json"}}
-	for name, value := range arguments {
+func (a args) encode() string {
+	form := url.Values{}
+	for name, value := range a {
 		form.Set(name, fmt.Sprint(value))
 	}
-	return c.request[T](ctx, "/webservice/rest/server.php", formType, form.Encode())
+	return form.Encode()
+}
+
+// call calls a function of the web service once. It sends the sets of arguments in the given order, because PHP orders
+// the elements of a list as they arrive, and not by their indices.
+func (c *Client) call[T any](ctx context.Context, function string, arguments ...args) (T, error) {
+	form := []string{args{"wstoken": c.token, "wsfunction": function, "moodlewsrestformat": "json"}.encode()}
+	for _, set := range arguments {
+		form = append(form, set.encode())
+	}
+	return c.request[T](ctx, "/webservice/rest/server.php", formType, strings.Join(form, "&"))
 }
 
 // read calls a function that changes nothing, and retries it.
-func (c *Client) read[T any](ctx context.Context, function string, arguments args) (T, error) {
-	return c.retrying(ctx, func() (T, error) { return c.call[T](ctx, function, arguments) })
+func (c *Client) read[T any](ctx context.Context, function string, arguments ...args) (T, error) {
+	return c.retrying(ctx, func() (T, error) { return c.call[T](ctx, function, arguments...) })
 }
 
 // readEach calls a function for each user, with many calls in one request. The arguments are numbers, and get the
@@ -187,18 +196,17 @@ func (c *Client) readEach[T any](
 ) (map[int64]T, error) {
 	values := map[int64]T{}
 	for bundle := range slices.Chunk(users, bundleSize) {
-		requests := args{}
+		var requests []args
 		for i, user := range bundle {
 			arguments["userid"] = user
 			encoded, _ := json.Marshal(arguments, json.Deterministic(true)) // numbers cannot fail
 			prefix := "requests[" + strconv.Itoa(i) + "]"
-			requests[prefix+"[function]"] = function
-			requests[prefix+"[arguments]"] = string(encoded)
+			requests = append(requests, args{prefix + "[function]": function, prefix + "[arguments]": string(encoded)})
 		}
 		type replies struct {
 			Responses []struct{ Data, Exception string }
 		}
-		reply, err := c.read[replies](ctx, "tool_mobile_call_external_functions", requests)
+		reply, err := c.read[replies](ctx, "tool_mobile_call_external_functions", requests...)
 		if err != nil {
 			return values, err
 		}

@@ -7,6 +7,7 @@ import (
 	"io"
 	"net/http"
 	"net/http/httptest"
+	"regexp"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -180,6 +181,35 @@ func TestWhyNoZero(t *testing.T) {
 	} {
 		if why := WhyNoZero(Assignment{DueDate: c.class}, c.own, now); (why == "") != c.allowsZero {
 			t.Errorf("%s: got %q", name, why)
+		}
+	}
+}
+
+// PHP puts requests[10] before requests[2] if it arrives first, and Moodle answers in that order.
+func TestEachReplyOfABundleGoesToItsStudent(t *testing.T) {
+	user := regexp.MustCompile(`userid%22%3A(\d+)`)
+	var requests atomic.Int64
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		requests.Add(1)
+		body, _ := io.ReadAll(r.Body)
+		var replies []string
+		for _, match := range user.FindAllStringSubmatch(string(body), -1) {
+			replies = append(replies, fmt.Sprintf(`{"data":"{\"id\":%s,\"duedate\":%[1]s}"}`, match[1]))
+		}
+		io.WriteString(w, `{"responses":[`+strings.Join(replies, ",")+`]}`)
+	}))
+	defer server.Close()
+	var class []Student
+	for user := range int64(250) {
+		class = append(class, Student{UserID: user + 1})
+	}
+	due, err := NewClient(server.URL, testToken).DueDates(t.Context(), Assignment{}, class...)
+	if err != nil || requests.Load() != 3 {
+		t.Fatalf("got %v after %d requests; want 3", err, requests.Load())
+	}
+	for _, student := range class {
+		if got := due[student.UserID].Unix(); got != student.UserID {
+			t.Errorf("user %d has the date of user %d", student.UserID, got)
 		}
 	}
 }

@@ -52,14 +52,17 @@ type GradebookItem struct {
 // Moodle does not show the entry.
 func (c *Client) Gradebook(ctx context.Context, a Assignment, users ...int64) (map[int64]GradebookItem, error) {
 	type report struct {
-		UserGrades []struct{ GradeItems []GradebookItem }
+		UserGrades []struct {
+			UserID     int64
+			GradeItems []GradebookItem
+		}
 	}
 	reports, err := c.readEach[report](ctx, "gradereport_user_get_grade_items", args{"courseid": a.Course}, users)
 	items := map[int64]GradebookItem{}
 	for user, report := range reports {
 		for _, grades := range report.UserGrades {
 			for _, item := range grades.GradeItems {
-				if item.Module == a.Module && item.ItemNumber == 0 {
+				if grades.UserID == user && item.Module == a.Module && item.ItemNumber == 0 {
 					items[user] = item
 				}
 			}

@@ -93,7 +93,7 @@ type SiteInfo struct {
 
 // SiteInfo returns the token's owner, and so tests the token. The error is [ErrToken] if that has expired.
 func (c *Client) SiteInfo(ctx context.Context) (SiteInfo, error) {
-	info, err := c.read[SiteInfo](ctx, "core_webservice_get_site_info", nil)
+	info, err := c.read[SiteInfo](ctx, "core_webservice_get_site_info")
 	if err == nil && info.UserID == 0 {
 		err = ErrBadReply
 	}

@@ -60,6 +60,9 @@ func (c *Client) Statuses(ctx context.Context, a Assignment, users ...int64) (ma
 		if last == nil {
 			return nil, c.errorOf(ErrBadReply, "a student's status lacks the last attempt")
 		}
+		if owner := last.Submission.UserID; owner != 0 && owner != user {
+			return nil, c.errorOf(ErrBadReply, "a status is not that of its student")
+		}
 		newest := Attempt{last.Submission, reply.Feedback.Grade, reply.Feedback.Plugins}
 		if a.TeamSubmission {
 			newest.Submission = last.TeamSubmission

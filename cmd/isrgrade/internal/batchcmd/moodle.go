@@ -56,6 +56,7 @@ func updateMirror(c *console.Console, ctx *cli.Context, cfg config.Config, state
 	if err != nil {
 		return err
 	}
+	fmt.Fprintf(c.Stderr, "reading the class from %s\n", session.Address)
 	progress := display.NewBatchProgress(c.Stderr)
 	defer progress.Finish()
 	from := mirror.Source{Client: session.Client, Address: session.Address, Progress: progress.Downloaded}
