@@ -94,9 +94,9 @@ func (c client) submitWithPage(user int, fields string) reply {
 	return c.submit(user, fmt.Sprintf("%s&files_%d_filemanager=%d", fields, user, c.draft("feedback.html", "page")))
 }
 
-// firstFile returns the address of the first file that anybody has handed in.
-func (c client) firstFile() string {
+// download asks for the first file that anybody has handed in, with a suffix after its name.
+func (c client) download(suffix, form string) reply {
 	_, rest, _ := strings.Cut(c.call("mod_assign_get_submissions", "assignmentids[0]=7").body, `"fileurl":"`)
 	address, _, _ := strings.Cut(rest, `"`)
-	return address
+	return c.must(c.postForm(address+suffix, form))
 }

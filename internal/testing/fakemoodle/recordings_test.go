@@ -119,10 +119,10 @@ func otherScenes() map[string]func(client) reply {
 		"token-bad_password": logIn("wrong", "moodle_mobile_app"),
 		"token-bad_service":  logIn(Password, "other"),
 
-		"download-post":        func(c client) reply { return c.must(c.postForm(c.firstFile(), "token="+c.Token())) },
-		"download-gone":        func(c client) reply { return c.must(c.postForm(c.firstFile()+"x", "token="+c.Token())) },
-		"download-no_token":    func(c client) reply { return c.must(c.postForm(c.firstFile(), "")) },
-		"download-wrong_token": func(c client) reply { return c.must(c.postForm(c.firstFile(), "token=wrong")) },
+		"download-post":        func(c client) reply { return c.download("", "token="+c.Token()) },
+		"download-gone":        func(c client) reply { return c.download("x", "token="+c.Token()) },
+		"download-no_token":    func(c client) reply { return c.download("", "") },
+		"download-wrong_token": func(c client) reply { return c.download("", "token=wrong") },
 
 		"upload":                  func(c client) reply { return c.upload(0, "a.html", "a") },
 		"upload-same-name":        func(c client) reply { return c.upload(c.draft("a.html", "a"), "a.html", "b") },

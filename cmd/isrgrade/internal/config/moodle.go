@@ -56,7 +56,8 @@ func (c Config) WithMoodle(address moodle.Address) ([]byte, error) {
 	// A line at the end is no key in every file. The file may be in UTF-16, for example, or one table in braces.
 	c.Moodle = address.String()
 	if !c.isSameAs(text) {
-		const advice = "cannot add a key at the end of %s; write this into it yourself, and run the command again: %s: %s"
+		const advice = "cannot add a key at the end of %s; write this into it yourself, " +
+			"and run the command again: %s: %s"
 		return nil, usage.Errorf(advice, c.file.Name, MoodleKey, address)
 	}
 	return text, nil

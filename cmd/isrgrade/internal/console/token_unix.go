@@ -19,9 +19,9 @@ const (
 	maxTokenSize = 512
 )
 
-// TakeToken returns the value of [TokenVariable], and removes it from the environment, so that no other program inherits
-// or reads it. Only main may call it, before anything else: /proc and ps show the environment that a process started
-// with, so the process starts again without the variable, and gets the token through a pipe.
+// TakeToken returns the value of [TokenVariable], and removes it from the environment, so that no other program
+// inherits or reads it. Only main may call it, before anything else: /proc and ps show the environment that a process
+// started with, so the process starts again without the variable, and gets the token through a pipe.
 func TakeToken() (string, error) {
 	if descriptor, err := strconv.Atoi(os.Getenv(pipeVariable)); err == nil {
 		pipe := os.NewFile(uintptr(descriptor), pipeVariable)
@@ -47,8 +47,10 @@ func restart(token string) error {
 		return err
 	}
 	_, err = syscall.Write(pipe[1], []byte(token))
-	err = errors.Join(err, syscall.Close(pipe[1]), os.Unsetenv(TokenVariable), os.Setenv(pipeVariable, strconv.Itoa(pipe[0])))
-	if err != nil {
+	if err := errors.Join(err, syscall.Close(pipe[1])); err != nil {
+		return err
+	}
+	if err := errors.Join(os.Unsetenv(TokenVariable), os.Setenv(pipeVariable, strconv.Itoa(pipe[0]))); err != nil {
 		return err
 	}
 	return syscall.Exec(executable, os.Args, os.Environ())

@@ -29,8 +29,8 @@ func New(c *console.Console) *cli.Command {
 		Usage: "start an assignment: write grading.yaml with a secret seed",
 		Description: "The file makes batch grade each case twice: as students see it, and hidden, with other numbers. " +
 			"It is written to the current folder, and never overwritten. Give each assignment a folder of its own.\n\n" +
-			"With --moodle, init logs in and takes the assignment's points. If the file exists, it only adds the address. " +
-			"Set MOODLE_TOKEN to log in without a terminal.\n\n" +
+			"With --moodle, init logs in and takes the assignment's points. " +
+			"If the file exists, it only adds the address. Set MOODLE_TOKEN to log in without a terminal.\n\n" +
 			"Example: isrgrade init --track produce --points 20\n" +
 			"         isrgrade init --moodle \"https://my.example/mod/assign/view.php?id=4\"",
 		Flags: []cli.Flag{
@@ -65,8 +65,8 @@ func create(c *console.Console, ctx *cli.Context) error {
 	}
 	outputs := setup.Outputs()
 	seed, seedSource := setup.ChooseSeed(outputs, track.ID)
-	text := fmt.Appendf(nil, configTemplate, track.Title, track.ID, dialectLine(ctx.String("dialect")), pointsLine(total),
-		weightLines(&track.Track), cfg.Edition(), *seed)
+	text := fmt.Appendf(nil, configTemplate, track.Title, track.ID, dialectLine(ctx.String("dialect")),
+		pointsLine(total), weightLines(&track.Track), cfg.Edition(), *seed)
 	if assignment != nil {
 		text = append(text, config.MoodleLines(assignment.address)...)
 	}
@@ -95,8 +95,8 @@ func create(c *console.Console, ctx *cli.Context) error {
 	})
 }
 
-// readPoints returns the total of --points, or else that on Moodle, and the assignment of --moodle. Without those flags,
-// they are nil.
+// readPoints returns the total of --points, or else that on Moodle, and the assignment of --moodle. Without those
+// flags, they are nil.
 func readPoints(c *console.Console, ctx *cli.Context) (total *result.Total, _ *moodleAssignment, _ error) {
 	if ctx.IsSet("points") {
 		given, err := config.ParseTotal(ctx.String("points"))

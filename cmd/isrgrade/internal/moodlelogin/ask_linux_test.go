@@ -97,7 +97,8 @@ func TestAnExpiredTokenIsReplacedInAPrivateFile(t *testing.T) {
 		t.Fatal(err)
 	}
 	printed := user.printed.String()
-	if !strings.Contains(printed, "expired") || !strings.Contains(printed, path) || strings.Contains(printed, site.Token()) {
+	explains := strings.Contains(printed, "expired") && strings.Contains(printed, path)
+	if !explains || strings.Contains(printed, site.Token()) {
 		t.Errorf("want the reason and the file, and not the token:\n%s", printed)
 	}
 	text, _ := os.ReadFile(path)
@@ -126,7 +127,8 @@ func TestNoTokenIsStoredAfterTheseLogins(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			path, site := newUser(t), newSite(t, fakemoodle.Settings{})
-			err := newPerson(t, typing(test.password)).logIn(t, Target{Address: site.Address(), isExposed: test.isExposed})
+			target := Target{Address: site.Address(), isExposed: test.isExposed}
+			err := newPerson(t, typing(test.password)).logIn(t, target)
 			if !errors.Is(err, test.want) || osfile.Exists(path) {
 				t.Errorf("got %v, want %v; stored: %t", err, test.want, osfile.Exists(path))
 			}
@@ -140,7 +142,8 @@ func TestSingleSignOnTakesOnlyTheLinkOfThisLogin(t *testing.T) {
 	if err := newPerson(t, typing(site.LaunchLink("older"))).logIn(t, Target{Address: site.Address()}); err == nil {
 		t.Error("the link of an older login is accepted")
 	}
-	page := regexp.MustCompile(site.URL + `/admin/tool/mobile/launch.php\?confirmed=1&passport=(\w+)&service=moodle_mobile_app`)
+	const query = `confirmed=1&passport=(\w+)&service=moodle_mobile_app`
+	page := regexp.MustCompile(site.URL + `/admin/tool/mobile/launch.php\?` + query)
 	user := newPerson(t, func(printed string) string { return site.LaunchLink(page.FindStringSubmatch(printed)[1]) })
 	if err := user.logIn(t, Target{Address: site.Address()}); err != nil || storedToken(site.URL) != site.Token() {
 		t.Errorf("got %v, and the stored token %q", err, storedToken(site.URL))

@@ -17,8 +17,8 @@ import (
 type Target struct {
 	Address string
 	// Source is the file or folder from which the command has taken Address without being told to. It may be somebody
-	// else's, so it can only name a site to which the user has logged in before. Source is "" if the command line has the
-	// address, or names its file with --config.
+	// else's, so it can only name a site to which the user has logged in before. Source is "" if the command line
+	// has the address, or names its file with --config.
 	Source string
 
 	isExposed bool // whether the command's submissions could read a stored token
@@ -45,7 +45,8 @@ func Open(ctx context.Context, c *console.Console, target Target) (Session, erro
 	if target.Source != "" && !isKnown(address.Site) {
 		const text = "%s names the Moodle %s, to which you have not logged in here, so it gets no password or token; " +
 			"if that site is yours, run batch once with --config %s"
-		return Session{}, usage.Errorf(text, textfmt.Visible(target.Source), textfmt.Visible(address.Site), config.FileName)
+		source, site := textfmt.Visible(target.Source), textfmt.Visible(address.Site)
+		return Session{}, usage.Errorf(text, source, site, config.FileName)
 	}
 	session, err := logIn(ctx, c, address, target.isExposed)
 	if err != nil {

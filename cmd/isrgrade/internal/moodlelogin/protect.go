@@ -25,7 +25,8 @@ func Protect(c *console.Console, cfg config.Config) error {
 		return nil
 	}
 	if err := os.Remove(osfile.RealPath(path)); err != nil {
-		return usage.Errorf("a submission could read your token for Moodle: %w; delete that file, and run the command again", err)
+		const text = "a submission could read your token for Moodle: %w; delete that file, and run the command again"
+		return usage.Errorf(text, err)
 	}
 	c.PrintNotes([]string{"a submission could read the token for Moodle, so " + path + " was removed; " +
 		"the next command that needs it will ask you to log in."})

@@ -9,8 +9,8 @@ import (
 	"isrgrade/internal/osfile"
 )
 
-// These are the files in the user's configuration folder. Each has a JSON object with the sites' addresses as its keys, so
-// a token can only go back to the site that gave it. The known sites outlast the removal of the tokens.
+// These are the files in the user's configuration folder. Each has a JSON object with the sites' addresses as its
+// keys, so a token can only go back to the site that gave it. The known sites outlast the removal of the tokens.
 const (
 	tokensFile = "moodle-tokens.json"
 	sitesFile  = "moodle-sites.json"
