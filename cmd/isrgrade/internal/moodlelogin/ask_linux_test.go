@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"golang.org/x/sys/unix"
+	"golang.org/x/term"
 
 	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/grader/class/moodle"
@@ -82,7 +83,21 @@ func (p *person) logIn(t *testing.T, target Target) error {
 	if !p.echoes() {
 		t.Error("the terminal is left without an echo")
 	}
+	if errors.Is(err, context.Canceled) {
+		p.endReading(t)
+	}
 	return err
+}
+
+// endReading ends the read that an interrupt has left waiting. It would otherwise reset the terminal of a later test,
+// which gets the same descriptor. The read has ended when it turns the echo on.
+func (p *person) endReading(t *testing.T) {
+	if _, err := term.MakeRaw(int(p.terminal.Fd())); err != nil {
+		t.Fatal(err)
+	}
+	for fmt.Fprintln(p.keyboard); !p.echoes(); {
+		time.Sleep(time.Millisecond)
+	}
 }
 
 func typing(answer string) func(string) string { return func(string) string { return answer } }
@@ -139,8 +154,9 @@ func TestNoTokenIsStoredAfterTheseLogins(t *testing.T) {
 func TestSingleSignOnTakesOnlyTheLinkOfThisLogin(t *testing.T) {
 	newUser(t)
 	site := newSite(t, fakemoodle.Settings{SingleSignOn: true})
-	if err := newPerson(t, typing(site.LaunchLink("older"))).logIn(t, Target{Address: site.Address()}); err == nil {
-		t.Error("the link of an older login is accepted")
+	err := newPerson(t, typing(site.LaunchLink("older"))).logIn(t, Target{Address: site.Address()})
+	if err == nil || !strings.Contains(err.Error(), "not the link") {
+		t.Errorf("got %v for the link of an older login", err)
 	}
 	const query = `confirmed=1&passport=(\w+)&service=moodle_mobile_app`
 	page := regexp.MustCompile(site.URL + `/admin/tool/mobile/launch.php\?` + query)
