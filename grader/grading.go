@@ -33,13 +33,6 @@ func (s *Suite) Begin(ctx context.Context, runners []runner.Runner, program Prog
 		program.Launch.IsGrade = options.IsGrade
 		g.warm = warm.NewSession(ctx, hosts, program.Launch, program.Spec, options.Limits)
 	}
-	// PairVariations alternates between visible and hidden cases. A warm process must
-	// be restarted at each such change and would save nothing, so run all cases in fresh processes.
-	if options.PairVariations && slices.ContainsFunc(s.cases, isVariation) {
-		for i := range s.cases {
-			g.warm.Exclude(s.cases[i].Input)
-		}
-	}
 	return g
 }
 
@@ -74,6 +67,7 @@ func (g *Grading) RunWhileRight(ctx context.Context) (Runs, error) {
 
 func (g *Grading) run(ctx context.Context, options Options, progress func()) (Runs, error) {
 	defer debuglog.Phase(ctx, "run the cases")()
+	options.session = g.warm
 	all, err := runAll(ctx, g.warm.Wrap(g.runners), g.program, g.suite.cases, options, progress)
 	stopped := options.stopReason(all, err)
 	// Run the edited cases now. They are secret too, and so can use the warm process of the hidden cases before it is ended.

@@ -1,16 +1,15 @@
 package grader
 
 import (
+	"context"
 	"slices"
+	"time"
 
 	"isrgrade/grader/internal/trial"
 )
 
-// waves returns the indices of the cases in the order in which they run, in groups that may run concurrently. No group
-// has both hidden and visible cases, so that a program cannot pass hidden input to a visible case that is running.
-// The hidden cases come last, unless the options pair the variations with their originals.
-func waves(all []trial.Case, options Options) [][]int {
-	var order []int
+// visibleFirst returns the indices of the visible cases, and then those of the hidden ones.
+func visibleFirst(all []trial.Case) (order []int) {
 	for _, hidden := range []bool{false, true} {
 		for i := range all {
 			if all[i].Hidden == hidden {
@@ -18,9 +17,12 @@ func waves(all []trial.Case, options Options) [][]int {
 			}
 		}
 	}
-	if options.PairVariations {
-		order = paired(all, order, options.HopelessAfter)
-	}
+	return order
+}
+
+// waves splits an order, a list of indices into all, into groups that may run concurrently. No group has both hidden
+// and visible cases, so that a program cannot pass hidden input to a visible case that is running.
+func waves(all []trial.Case, order []int) [][]int {
 	var groups [][]int
 	for k, i := range order {
 		if k == 0 || all[i].Hidden != all[order[k-1]].Hidden {
@@ -29,6 +31,18 @@ func waves(all []trial.Case, options Options) [][]int {
 		groups[len(groups)-1] = append(groups[len(groups)-1], i)
 	}
 	return groups
+}
+
+// slowAfter returns the time after which a program that is still running the visible cases has proved slow, or the zero
+// time if ctx has no deadline. The variations of the cases that have run by then take about as long as those did, so
+// most of the time is still left for pairs.
+func slowAfter(ctx context.Context) time.Time {
+	const share = 10
+	deadline, found := ctx.Deadline()
+	if !found {
+		return time.Time{}
+	}
+	return time.Now().Add(time.Until(deadline) / share)
 }
 
 // paired returns the order, a list of indices into all, with each hidden variation moved directly behind the visible case that

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"pgregory.net/rapid"
 
@@ -45,6 +47,10 @@ func pairedSuite(t *testing.T) *Suite {
 	return suite
 }
 
+func (s *Suite) indexOfInput(input []byte) int {
+	return slices.IndexFunc(s.cases, func(c trial.Case) bool { return bytes.Equal(c.Input, input) })
+}
+
 // scriptedRunner ends the nth case of a suite in the nth way, and answers any other input correctly.
 type scriptedRunner struct {
 	*gradertest.Program
@@ -54,7 +60,7 @@ type scriptedRunner struct {
 
 func (r scriptedRunner) Run(ctx context.Context, spec runner.Spec, input []byte, limits runner.Limits) (runner.Outcome, error) {
 	outcome, err := r.Program.Run(ctx, spec, input, limits)
-	at := slices.IndexFunc(r.suite.cases, func(c trial.Case) bool { return bytes.Equal(c.Input, input) })
+	at := r.suite.indexOfInput(input)
 	if at < 0 {
 		return outcome, err
 	}
@@ -87,11 +93,58 @@ func gradeWays(t rapid.TB, suite *Suite, ways []string, options Options) result.
 	return r
 }
 
-func TestAVariationRunsDirectlyAfterItsOriginal(t *testing.T) {
+// A slowRunner takes some seconds for each case, and records the order of the cases. Use it with package synctest.
+type slowRunner struct {
+	scriptedRunner
+	seconds []int
+	order   []int
+}
+
+func (r *slowRunner) Run(
+	ctx context.Context, spec runner.Spec, input []byte, limits runner.Limits,
+) (runner.Outcome, error) {
+	at := r.suite.indexOfInput(input)
+	if at >= 0 {
+		select {
+		case <-time.After(time.Duration(r.seconds[at]) * time.Second):
+			r.order = append(r.order, at)
+		case <-ctx.Done():
+		}
+	}
+	return r.scriptedRunner.Run(ctx, spec, input, limits)
+}
+
+// runWithDeadline scores a program that has 1,000 seconds, and returns the cases that it has finished, in their order.
+func runWithDeadline(suite *Suite, ways []string, seconds []int, options Options) (result.Result, []int) {
+	ctx, cancel := context.WithTimeout(context.Background(), 1000*time.Second)
+	defer cancel()
+	options.Limits = runner.DefaultLimits()
+	program := &slowRunner{seconds: seconds}
+	program.scriptedRunner = scriptedRunner{gradertest.ProgramOf(isr.CorrectRules()), suite, ways}
+	grading := suite.Begin(ctx, []runner.Runner{program}, Program{}, options)
+	defer grading.Close()
+	runs, _ := grading.Run(ctx, nil) // the only error is the deadline
+	return grading.Score(runs), program.order
+}
+
+func TestVariationsArePairedOnceAProgramHasProvedSlow(t *testing.T) {
 	// The cases 0 to 6 are visible, 7 is the instructor's own, and 8 to 14 are the variations.
-	want := [][]int{{0, 1, 2}, {8, 9, 10}, {3}, {11}, {4}, {12}, {5}, {13}, {6}, {14, 7}}
-	if got := waves(pairedSuite(t).cases, Options{PairVariations: true, HopelessAfter: 3}); !reflect.DeepEqual(got, want) {
-		t.Errorf("the order is %v, want %v", got, want)
+	suite := pairedSuite(t)
+	for name, test := range map[string]struct{ seconds, want []int }{
+		"quick":                 {[]int{1, 1, 1, 1, 1, 1, 1}, []int{0, 1, 2, 3, 4, 5, 6, 8, 9, 10, 11, 12, 13, 14, 7}},
+		"slow in the first":     {[]int{101, 1, 1, 1, 1, 1, 1}, []int{0, 1, 2, 8, 9, 10, 3, 11, 4, 12, 5, 13, 6, 14, 7}},
+		"slow in a later one":   {[]int{1, 1, 1, 1, 101, 1, 1}, []int{0, 1, 2, 3, 4, 8, 9, 10, 11, 12, 5, 13, 6, 14, 7}},
+		"cut by the deadline":   {[]int{99, 99, 99, 99, 99, 99, 99}, []int{0, 1, 2, 8, 9, 10, 3, 11, 4, 12}},
+		"quick, slow, then cut": {[]int{1, 1, 1, 240, 240, 240, 240}, []int{0, 1, 2, 3, 8, 9, 10, 11, 4, 12}},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			seconds := slices.Concat(test.seconds, []int{1}, test.seconds)
+			options := Options{PairVariations: true, HopelessAfter: 3}
+			r, order := runWithDeadline(suite, make([]string, len(seconds)), seconds, options)
+			if !slices.Equal(order, test.want) || r.NotRun != len(seconds)-len(test.want) {
+				t.Errorf("%s: the order is %v, want %v; %d cases were not run", name, order, test.want, r.NotRun)
+			}
+		})
 	}
 }
 
@@ -99,12 +152,16 @@ func TestPairingVariationsDoesNotChangeTheResult(t *testing.T) {
 	suite := pairedSuite(t)
 	rapid.Check(t, func(t *rapid.T) {
 		ways := slices.Concat(drawWays(t, pairs), drawWays(t, pairs+1))
-		options := Options{ScoreOnly: true, ExperimentRuns: 1, HopelessAfter: rapid.IntRange(0, pairs+2).Draw(t, "hopeless after")}
-		want := gradeWays(t, suite, ways, options)
-		options.PairVariations = true
-		if got := gradeWays(t, suite, ways, options); !reflect.DeepEqual(got, want) {
-			t.Fatalf("with pairs:\n%+v\nwithout:\n%+v", got, want)
-		}
+		options := Options{HopelessAfter: rapid.IntRange(0, pairs+2).Draw(t, "hopeless after")}
+		seconds := make([]int, len(ways))
+		seconds[rapid.IntRange(0, pairs).Draw(t, "slow case")] = 200
+		rapid.SyncTest(t, func(t *rapid.T) {
+			want, _ := runWithDeadline(suite, ways, seconds, options)
+			options.PairVariations = true
+			if got, _ := runWithDeadline(suite, ways, seconds, options); !reflect.DeepEqual(got, want) {
+				t.Fatalf("with pairs:\n%+v\nwithout:\n%+v", got, want)
+			}
+		})
 	})
 }
 

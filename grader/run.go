@@ -16,8 +16,10 @@ import (
 	"isrgrade/grader/internal/analysis/hints"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 	"isrgrade/runner"
 	"isrgrade/runner/driver"
+	"isrgrade/runner/driver/warm"
 )
 
 // Program is a built submission, ready to run.
@@ -51,9 +53,9 @@ type Options struct {
 	HopelessAfter int
 	// UntilTimeout stops at the first case that reaches the time limit.
 	UntilTimeout bool
-	// PairVariations runs each hidden variation directly after the visible case that it varies. If a deadline cuts grading
-	// short, the program then loses visible and hidden cases in equal measure; otherwise the result is unaffected. Pairing is
-	// slow, because the cases get no warm runs and use one runner at a time, so set it only if there is a deadline.
+	// PairVariations makes a deadline of the context cost a program visible and hidden cases in equal measure. Once
+	// the program has proved slow, each hidden variation runs directly after the visible case that it varies. Such
+	// cases get no warm runs and use one runner at a time. If the deadline is not reached, the result is unaffected.
 	PairVariations bool
 	// DiagnoseVisibleOnly derives the hints and the diagnosis from the visible cases alone, so that they say
 	// nothing about the hidden ones. It does not change the points.
@@ -88,6 +90,8 @@ type Options struct {
 	LastFinding result.FirstFinding
 
 	waiter *waiter
+	// session is the source of the warm runs of the cases, or nil.
+	session *warm.Session
 }
 
 // WithoutWarmRuns returns a copy of the options in which every run starts a fresh process; see the field Warm.
@@ -170,14 +174,21 @@ func runWaves(ctx context.Context, runners []runner.Runner, program Program, all
 	if tally.options.FailFast {
 		runners = runners[:1]
 	}
-	runs := make([]*trial.Run, len(all))
-	for _, indices := range waves(all, tally.options) {
-		wave := wave{runners: runners, program: program, cases: all, tally: tally, runs: runs}
-		if err := wave.run(ctx, indices, progress); err != nil {
-			return withoutNil(runs), err
+	w := wave{runners: runners, program: program, cases: all, tally: tally, runs: make([]*trial.Run, len(all))}
+	order := visibleFirst(all)
+	if tally.options.PairVariations && slices.ContainsFunc(all, isVariation) {
+		visible := lists.Filter(order, func(i int) bool { return !all[i].Hidden })
+		if err := w.run(ctx, visible, slowAfter(ctx), progress); err != nil {
+			return withoutNil(w.runs), err
+		}
+		order = w.pairRest(order)
+	}
+	for _, indices := range waves(all, order) {
+		if err := w.run(ctx, indices, time.Time{}, progress); err != nil {
+			return withoutNil(w.runs), err
 		}
 	}
-	return withoutNil(runs), nil
+	return withoutNil(w.runs), nil
 }
 
 // A wave is a group of cases that run concurrently.
@@ -191,8 +202,22 @@ type wave struct {
 	reporting sync.Mutex // the function for progress need not be safe for concurrent use
 }
 
-// run runs the cases with the given indices.
-func (w *wave) run(ctx context.Context, indices []int, progress func()) error {
+// pairRest returns the cases of an order that have not run yet: first the variations of those that have, then each
+// visible case with its variation, and last the other hidden cases.
+func (w *wave) pairRest(order []int) []int {
+	fixed := max(len(withoutNil(w.runs)), w.tally.options.HopelessAfter)
+	rest := lists.Filter(paired(w.cases, order, fixed), func(i int) bool { return w.runs[i] == nil })
+	// A warm process must be restarted at each change between visible and hidden cases, and would save nothing.
+	if len(waves(w.cases, rest)) > 1 {
+		for _, i := range rest {
+			w.tally.options.session.Exclude(w.cases[i].Input)
+		}
+	}
+	return rest
+}
+
+// run runs the cases with the given indices. Unless until is zero, a runner takes no further case after that time.
+func (w *wave) run(ctx context.Context, indices []int, until time.Time, progress func()) error {
 	next := make(chan int, len(indices))
 	for _, i := range indices {
 		next <- i
@@ -200,12 +225,12 @@ func (w *wave) run(ctx context.Context, indices []int, progress func()) error {
 	close(next)
 	group, groupCtx := errgroup.WithContext(ctx)
 	for _, r := range w.runners {
-		group.Go(func() error { return w.work(groupCtx, r, next, progress) })
+		group.Go(func() error { return w.work(groupCtx, r, next, until, progress) })
 	}
 	return group.Wait()
 }
 
-func (w *wave) work(ctx context.Context, r runner.Runner, next <-chan int, progress func()) error {
+func (w *wave) work(ctx context.Context, r runner.Runner, next <-chan int, until time.Time, progress func()) error {
 	for i := range next {
 		if !w.tally.start() {
 			return nil
@@ -222,6 +247,9 @@ func (w *wave) work(ctx context.Context, r runner.Runner, next <-chan int, progr
 			w.reporting.Lock()
 			progress()
 			w.reporting.Unlock()
+		}
+		if !until.IsZero() && time.Now().After(until) {
+			return nil
 		}
 	}
 	return nil

@@ -105,14 +105,16 @@ func (s *Session) RanWarm(input []byte) bool {
 	return s.ranWarm[string(input)]
 }
 
-// Exclude makes every run of the given input use a fresh process instead of a server. Call it before the input is run.
+// Exclude makes every further run of the given input use a fresh process instead of a server.
 func (s *Session) Exclude(input []byte) {
 	if s == nil {
 		return
 	}
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
-	s.ranWarm[string(input)] = false
+	if _, seen := s.ranWarm[string(input)]; !seen {
+		s.ranWarm[string(input)] = false
+	}
 }
 
 // EndSecretRuns stops the servers if they have run secret inputs, such as hidden cases. Later runs of secret inputs use
