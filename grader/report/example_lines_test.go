@@ -30,15 +30,55 @@ func TestALongInputIsReplayedFromAFile(t *testing.T) {
 	wantParts(t, textOf(t, r, options), "python3 leader.py < ~/'my cache/1.txt'")
 }
 
-func TestTheEndOfALiveReportAddsOnlyTheLineAndTheSummary(t *testing.T) {
-	early, final := wrongAnswer(), wrongAnswer()
-	final.Locations = []result.Location{{File: "leader.go", Line: 9, Source: "if lag >= max {", Evidence: result.EvidenceEdit}}
-	var end strings.Builder
-	if err := report.WriteAfterSearch(&end, early, final, report.TextOptions{}); err != nil {
-		t.Fatal(err)
+func afterSearch(t *testing.T, early, final result.Result, wasStopped bool) string {
+	t.Helper()
+	return render(t, func(w *strings.Builder) error {
+		return report.WriteAfterSearch(w, early, final, wasStopped, report.TextOptions{})
+	})
+}
+
+func TestTheReportBeforeTheSearchIsComplete(t *testing.T) {
+	r := wrongAnswer()
+	r.Run = []string{"python3", "leader.py"}
+	text := render(t, func(w *strings.Builder) error { return report.WriteBeforeSearch(w, r, report.TextOptions{}) })
+	wantParts(t, text, "REPLICAS", "try it", "Summary", "Fix first")
+}
+
+func TestTheSearchAddsOnlyItsResultToALiveReport(t *testing.T) {
+	const outOfTime = "The search for the line ran out of time after 20 s; set ISRGRADE_LOCATE_TIME=2m."
+	line := []result.Location{{File: "leader.go", Line: 9, Source: "if lag >= max {", Evidence: result.EvidenceEdit}}
+	for name, test := range map[string]struct {
+		lines      []result.Location
+		note       string
+		wasStopped bool
+		want       []string
+	}{
+		"a line":      {lines: line, want: []string{"Where it is wrong: leader.go:9", "9 | if lag >= max {"}},
+		"nothing":     {want: []string{"found no line"}},
+		"out of time": {note: outOfTime, want: []string{"ran out of time", "ISRGRADE_LOCATE_TIME=2m"}},
+		"Ctrl-C":      {wasStopped: true, want: []string{"was stopped"}},
+	} {
+		final := wrongAnswer()
+		final.Locations, final.SearchNote, final.SearchTimedOut = test.lines, test.note, test.note != ""
+		text := afterSearch(t, wrongAnswer(), final, test.wasStopped)
+		wantParts(t, text, test.want...)
+		if strings.Count(text, "\n") > 5 || strings.Contains(text, "found no line") != (name == "nothing") {
+			t.Errorf("%s: got\n%s", name, text)
+		}
 	}
-	wantParts(t, end.String(), "9 | if lag >= max {", "Summary", "Where it is wrong: leader.go:9")
-	if strings.Contains(end.String(), "REPLICAS") || strings.Contains(end.String(), "No line") {
-		t.Errorf("got\n%s", &end)
+}
+
+func TestALineDoesNotReplaceTheFindingOfAMissingStage(t *testing.T) {
+	early := wrongAnswer()
+	early.Mistakes = nil
+	early.Step = &result.Step{Stage: early.NextStage, Title: "shrink", Counterexample: early.Counterexample}
+	wantParts(t, textOf(t, early, report.TextOptions{}), "missing or not working yet")
+	final := early
+	final.Locations = []result.Location{{
+		File: "leader.go", Line: 9, Source: "if lag >= max {", Evidence: result.EvidenceEdit, Fault: result.FaultStep,
+	}}
+	text := afterSearch(t, early, final, false)
+	if wantParts(t, text, "Where it is wrong: leader.go:9"); strings.Contains(text, "REPLICAS") {
+		t.Errorf("the finding is written again:\n%s", text)
 	}
 }

@@ -48,17 +48,17 @@ func WriteFindings(w io.Writer, result result.Result, options TextOptions) error
 	return terminal.Write(w, result, options, terminal.Findings, terminal.Summary)
 }
 
-// WriteBeforeSearch writes the first finding of the result early, which is graded and diagnosed, but for which the
-// search for the faulty source line is still running. A waiting user can read it in the meantime. Call
-// [WriteAfterSearch] when the search has ended; the two calls together replace [WriteFindings].
+// WriteBeforeSearch is like [WriteFindings] for the result early, which is graded and diagnosed, but for which the
+// search for the faulty source line is still running. Call [WriteAfterSearch] when the search has ended.
 func WriteBeforeSearch(w io.Writer, early result.Result, options TextOptions) error {
 	return terminal.WriteBeforeSearch(w, early, options)
 }
 
-// WriteAfterSearch ends a report that [WriteBeforeSearch] began with the result early. It writes what the search for the
-// faulty source line has added in the result final, and then the summary.
-func WriteAfterSearch(w io.Writer, early, final result.Result, options TextOptions) error {
-	return terminal.WriteAfterSearch(w, early, final, options)
+// WriteAfterSearch adds a few rows to the report that [WriteBeforeSearch] wrote for the result early: the source lines
+// that the result final has, or why it has none. They change no finding. The argument wasStopped says that the user has
+// ended the search.
+func WriteAfterSearch(w io.Writer, early, final result.Result, wasStopped bool, options TextOptions) error {
+	return terminal.WriteAfterSearch(w, early, final, wasStopped, options)
 }
 
 // WriteDiff writes a unified diff for each failed case, and then the points. Without the option Verbose, it only counts

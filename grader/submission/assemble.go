@@ -21,6 +21,8 @@ type stepResults struct {
 	diagnosis grader.Diagnosis // has only the score until the program is diagnosed
 	mismatch  mismatch
 	located   located
+
+	olderTools []string // see [pipeline.olderToolNotes]
 }
 
 // assembleRuns returns a partial result, with only the score, the diagnosis and the notes about the program's dialect.
@@ -45,6 +47,7 @@ func (p *pipeline) assemble(found stepResults) result.Result {
 	r.IsSelection = !p.runsAllCases()
 	r.Risks = p.courseRisks(r, found.prepared)
 	r.Notes = slices.Concat(r.Notes, found.mismatch.notes, found.prepared.Notes, lineEndNote(r), longTypeNote(r, runtime.GOOS))
+	r.Notes = slices.Concat(found.olderTools, r.Notes)
 	r.Locations = relativeToSubmission(found.located.locations, found.prepared, found.choice.Part)
 	r.SearchNote = found.located.note
 	r.SearchTimedOut = found.located.timedOut

@@ -110,6 +110,7 @@ func (p *pipeline) failedBuild(ctx context.Context, choice intake.Choice, built 
 	if err := p.checkSilentPrograms(ctx); err != nil {
 		return p.machineFaultResult(built.program, err)
 	}
-	r = p.withOlderTools(ctx, p.withChoice(r, choice, built.Prepared), built.Prepared)
+	r = p.withChoice(r, choice, built.Prepared)
+	r.Notes = append(p.olderToolNotes(ctx, r, built.Prepared), r.Notes...)
 	return p.withAlternativeDoubts(ctx, r, choice), ctx.Err()
 }

@@ -10,11 +10,11 @@ import (
 	"isrgrade/runner/toolchain/versions"
 )
 
-// withOlderTools adds a note for each tool that is older than listed, if that may be why the program fails. The notes
-// come first, since an entry of the instructor's list has little room.
-func (p *pipeline) withOlderTools(ctx context.Context, r result.Result, prepared toolchain.Prepared) result.Result {
+// olderToolNotes returns a note for each tool that is older than listed, if that may be why the program fails. They
+// belong before the other notes, since an entry of the instructor's list has little room.
+func (p *pipeline) olderToolNotes(ctx context.Context, r result.Result, prepared toolchain.Prepared) []string {
 	if !mayNeedNewerTool(r) {
-		return r
+		return nil
 	}
 	const format = "The program was checked with %s, but the exercise is written for %s. " +
 		"That matters only if it uses newer features."
@@ -22,8 +22,7 @@ func (p *pipeline) withOlderTools(ctx context.Context, r result.Result, prepared
 	for _, older := range prepared.OlderTools(ctx, p.Toolchain.Tools) {
 		notes = append(notes, fmt.Sprintf(format, older, versions.Listed(older.Name)))
 	}
-	r.Notes = append(notes, r.Notes...)
-	return r
+	return notes
 }
 
 // mayNeedNewerTool reports whether a program does not build, passes no case, or crashes, as one does when it reaches a

@@ -69,11 +69,12 @@ func (p *pipeline) steps(ctx context.Context, try attempt) (outcome, error) {
 		}
 		found.mismatch, err = ran.grader.explainMismatch(ctx, p.runners, built.program, choice.Submission.Path, diagnosed)
 	}
+	found.olderTools = p.olderToolNotes(ctx, found.diagnosis.Result, built.Prepared)
 	if err == nil {
 		known := lead{found.mismatch.isForOther, found.diagnosis.Tolerance, found.diagnosis.PassedWithTolerance}
 		found.located, err = ran.grader.locate(ctx, p.runners, built.Prepared, p.assemble(found), known)
 	}
-	result := p.withAlternativeDoubts(ctx, p.withOlderTools(ctx, p.assemble(found), built.Prepared), choice)
+	result := p.withAlternativeDoubts(ctx, p.assemble(found), choice)
 	if err != nil && ctx.Err() == nil {
 		result.Error = err.Error()
 	}

@@ -47,7 +47,7 @@ func TestExplainOnATerminalPrintsUsage(t *testing.T) {
 }
 
 // The compiler is a script that builds the program once and then blocks, and with it the search for the line.
-func TestIntegrationATerminalShowsTheFindingWhileTheSearchIsBlocked(t *testing.T) {
+func TestIntegrationATerminalShowsTheReportWhileTheSearchIsBlocked(t *testing.T) {
 	tier.Integration(t)
 	t.Parallel()
 	needTools(t, "leader.c")
@@ -70,14 +70,14 @@ func TestIntegrationATerminalShowsTheFindingWhileTheSearchIsBlocked(t *testing.T
 	var shown string
 	for lines := bufio.NewScanner(terminal); lines.Scan(); {
 		if shown += lines.Text() + "\n"; strings.HasPrefix(lines.Text(), "Looking for the line") {
-			_ = check.Process.Signal(os.Interrupt) // the exit status shows whether it arrived
+			_ = check.Process.Signal(os.Interrupt) // the last row shows whether it arrived
 		}
 	}
 	_ = check.Wait()
 	before, after, _ := strings.Cut(shown, "Looking for the line")
-	checkContains(t, before, "(shrink-at-limit)", "REPLICAS", "expected")
-	checkContains(t, after, "try it", "Summary", "Fix first")
-	if status := check.ProcessState.ExitCode(); status != exit.Interrupted || strings.Contains(after, "REPLICAS") {
+	checkContains(t, before, "(shrink-at-limit)", "REPLICAS", "expected", "try it", "Summary", "Fix first")
+	checkContains(t, after, "The search for the line was stopped.")
+	if status := check.ProcessState.ExitCode(); status != exit.Failed || strings.Contains(after, "Summary") {
 		t.Errorf("got the status %d, and after the interrupt:%s", status, after)
 	}
 }

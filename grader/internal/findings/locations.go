@@ -28,6 +28,18 @@ func (b builder) isLanguageMisuse() bool {
 	return edits[0].Change == result.ChangeGlobal || subject == result.SubjectLoop || subject == result.SubjectDeclaration
 }
 
+// FoundBySearch returns the findings of the result early, in their order, with the source lines of the result final,
+// in which the search for the faulty line has ended. Unlike [Of], it lets no line change a finding, because the student
+// has already read them. The remarks have the lines that belong to no finding.
+func FoundBySearch(early, final result.Result) Report {
+	all, b := List(early), builder{Result: final}
+	// The first finding that a report shows must be the first here, even if a minor one precedes it.
+	all = withFirst(all, slices.IndexFunc(all, func(f Finding) bool { return !f.IsMinor }))
+	b.assignLocations(all)
+	b.describeLocations(all)
+	return Report{Findings: all, Remarks: b.otherWarnings(all)}
+}
+
 // assignLocations gives each source line to the first finding that it may belong to, if there is one.
 func (b builder) assignLocations(all []Finding) {
 	for _, l := range b.Locations {

@@ -39,7 +39,7 @@ func Summarize(r result.Result, all []Finding, praise string) Summary {
 	}
 	for i, f := range all {
 		if i > 0 {
-			s.Later = append(s.Later, laterEntry(f))
+			s.Later = append(s.Later, LaterEntry(f))
 			continue
 		}
 		for _, place := range f.Places {
@@ -89,7 +89,8 @@ func summaryName(f Finding) string {
 	return f.withName(cmp.Or(f.short, f.Title))
 }
 
-func laterEntry(f Finding) string {
+// LaterEntry returns the words with which a summary lists a further finding: its name, and its line if it has one.
+func LaterEntry(f Finding) string {
 	entry := f.withName(f.Title)
 	if f.Kind == NextStage {
 		entry = "stage " + summaryName(f)
@@ -109,5 +110,5 @@ func LaterPlace(all []Finding) string {
 	if at <= 0 {
 		return ""
 	}
-	return "Fix later: " + laterEntry(all[at])
+	return "Fix later: " + LaterEntry(all[at])
 }

@@ -1,8 +1,8 @@
 package checkcmd
 
 import (
-	"bytes"
 	"cmp"
+	"fmt"
 	"io"
 	"time"
 
@@ -11,8 +11,8 @@ import (
 	"isrgrade/grader/result"
 )
 
-// searchPatience is how long check holds back its findings while it searches for the faulty line. After that, it prints them
-// to a terminal and keeps searching.
+// searchPatience is how long check holds back its findings while it searches for the faulty line. After that, it prints
+// the whole report to a terminal and keeps searching.
 const searchPatience = 500 * time.Millisecond
 
 // A liveReport writes the text report of a check part by part, as each becomes known. A nil liveReport writes nothing.
@@ -20,9 +20,11 @@ type liveReport struct {
 	out      io.Writer
 	options  report.TextOptions
 	complete func(*result.Result) // fills in the result's fields that come from the command line
+	// conclude completes a diagnosed result and records it in the program's history, so it is called only once.
+	conclude func(*result.Result) report.TextOptions
 
 	hasStages bool
-	// early is the result whose findings were written while the search for the faulty line was still running, or nil.
+	// early is the result whose report was written while the search for the faulty line was still running, or nil.
 	early   *result.Result
 	timer   *time.Timer
 	written chan struct{} // closed when the timer's function has returned
@@ -37,21 +39,19 @@ func (l *liveReport) writeStages(r result.Result) {
 }
 
 // searchBegins is called when the search for the faulty line begins. If the report goes to a terminal, it starts a timer
-// that writes the first finding of r after searchPatience, unless searchEnds is called first.
+// that writes the report of r after searchPatience, unless searchEnds is called first.
 func (l *liveReport) searchBegins(r result.Result, clearProgress func()) {
 	if l == nil || !display.IsTerminal(l.out) {
 		return
 	}
-	l.complete(&r)
-	var text bytes.Buffer
-	_ = report.WriteBeforeSearch(&text, r, l.options) // writing to a buffer cannot fail
-	text.WriteString("Looking for the line in your program (Ctrl-C to stop)…\n")
 	l.written = make(chan struct{})
 	l.timer = time.AfterFunc(searchPatience, func() {
 		defer close(l.written)
 		clearProgress()
-		_, err := text.WriteTo(l.out)
-		l.early, l.err = &r, cmp.Or(l.err, err)
+		l.options = l.conclude(&r)
+		l.early = &r
+		l.err = cmp.Or(l.err, report.WriteBeforeSearch(l.out, r, l.options))
+		fmt.Fprintln(l.out, "Looking for the line… Ctrl-C ends the search; the report above is complete.")
 	})
 }
 
@@ -66,9 +66,12 @@ func (l *liveReport) finish(r result.Result, options report.TextOptions) error {
 	if !l.hasStages { // no case was scored, for example because the program does not compile
 		l.err = report.WriteStages(l.out, r, options)
 	}
-	if l.early != nil {
-		display.EraseLastLine(l.out)
-		return cmp.Or(l.err, report.WriteAfterSearch(l.out, *l.early, r, options))
-	}
 	return cmp.Or(l.err, report.WriteFindings(l.out, r, options))
+}
+
+// finishSearch replaces the last line of an early report with the result of the search.
+func (l *liveReport) finishSearch(r result.Result, wasStopped bool) error {
+	display.EraseLastLine(l.out)
+	l.complete(&r)
+	return cmp.Or(l.err, report.WriteAfterSearch(l.out, *l.early, r, wasStopped, l.options))
 }

@@ -32,41 +32,56 @@ import (
 // standard output begins as soon as the cases have run. Under --watch, changed is closed when the program
 // is saved again.
 func checkOnce(c *console.Console, ctx *cli.Context, settings checkSettings, changed <-chan struct{}) (result.Result, error) {
-	text := settings.text
-	text.Options = reportOptions(c, ctx, settings)
-	var live *liveReport
-	if settings.format.forTerminal && settings.output == "" {
-		live = &liveReport{out: c.Stdout, options: text, complete: func(r *result.Result) { completeResult(settings, r) }}
-	}
-	hasHistory := settings.format.forTerminal && !settings.asBatch
+	settings.text.Options = reportOptions(c, ctx, settings)
 	// Grading may switch to the other dialect or choose another program of a folder, but the last finding is needed before
 	// grading begins.
 	past := historyOf(settings, result.Result{
 		Track: settings.config.Track, Dialect: settings.cases.suite.Model().DialectName(),
 	})
-	if hasHistory {
+	if settings.hasHistory() {
 		settings.grader.Options.LastFinding = past.FirstFinding()
 	}
+	var live *liveReport
+	if settings.format.forTerminal && settings.output == "" {
+		live = &liveReport{out: c.Stdout, options: settings.text}
+		live.complete = func(r *result.Result) { completeResult(settings, r) }
+		live.conclude = func(r *result.Result) report.TextOptions { return conclude(settings, past, r, true) }
+	}
 	graded, gradeErr := grade(ctx.Context, c, settings, changed, live)
+	if live != nil && live.early != nil {
+		// The report is complete, so an interrupt has only ended the search, and does not change the exit status.
+		return *live.early, cmp.Or(live.finishSearch(graded, ctx.Err() != nil), exit.VerdictError(graded))
+	}
 	if gradeErr != nil && len(graded.Cases) == 0 {
 		return graded, gradeErr
 	}
-	measured := graded
-	completeResult(settings, &graded)
-	if hasHistory {
-		measured.Sources = graded.Sources
-		text.Since = sinceLastCheck(settings, measured, gradeErr == nil)
-		text.LastFindingIsGone = report.IsGone(settings.grader.Options.LastFinding, graded)
-	}
-	// Store this check's first finding, so that the next check can say whether it is fixed. If the program did not compile,
-	// or the check was interrupted or failed, keep the finding that is already stored.
-	if hasHistory && gradeErr == nil && graded.Build == nil && graded.Verdict != result.JudgeError {
-		past.SaveFirstFinding(report.FirstFindingOf(graded))
-	}
+	text := conclude(settings, past, &graded, gradeErr == nil)
 	if live == nil {
 		return graded, cmp.Or(writeReport(c, settings, graded, text), gradeErr, exit.VerdictError(graded))
 	}
 	return graded, cmp.Or(live.finish(graded, text), gradeErr, exit.VerdictError(graded))
+}
+
+// hasHistory reports whether the check is compared with the last one, and recorded for the next.
+func (s checkSettings) hasHistory() bool { return s.format.forTerminal && !s.asBatch }
+
+// conclude completes a result, and records it in the program's history. It returns the options for its report, which
+// say what has changed since the last check. The argument isComplete is false if the check was interrupted or failed.
+func conclude(settings checkSettings, past program.History, r *result.Result, isComplete bool) report.TextOptions {
+	text, measured := settings.text, *r
+	completeResult(settings, r)
+	if !settings.hasHistory() {
+		return text
+	}
+	measured.Sources = r.Sources
+	text.Since = sinceLastCheck(settings, measured, isComplete)
+	text.LastFindingIsGone = report.IsGone(settings.grader.Options.LastFinding, *r)
+	// Store this check's first finding, so that the next check can say whether it is fixed. If the program did not compile,
+	// or the check was interrupted or failed, keep the finding that is already stored.
+	if isComplete && r.Build == nil && r.Verdict != result.JudgeError {
+		past.SaveFirstFinding(report.FirstFindingOf(*r))
+	}
+	return text
 }
 
 // writeReport writes the report atomically to --output, or to standard output.

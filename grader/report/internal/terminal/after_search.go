@@ -2,29 +2,61 @@ package terminal
 
 import (
 	"io"
+	"slices"
 
+	"isrgrade/grader/internal/findings"
+	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 )
 
-// rowsOfSource is about how many rows the search for the faulty line adds to a report.
-const rowsOfSource = 3
+// rowsOfSearch is about how many rows the search for the faulty line adds to a report.
+const rowsOfSearch = 4
 
-// WriteBeforeSearch begins a report whose search for the faulty line is still running. It writes the first finding as far
-// as it is known.
+// WriteBeforeSearch writes the findings and the summary of a result whose search for the faulty line is still running.
+// It leaves room on the screen for [WriteAfterSearch].
 func WriteBeforeSearch(w io.Writer, early result.Result, options TextOptions) error {
-	p := newPrinter(early, options, maxRows-rowsOfSource)
-	_, err := io.WriteString(w, p.text(p.preamble, p.firstOpening))
+	p := newPrinter(early, options, maxRows-rowsOfSearch)
+	_, err := io.WriteString(w, p.text(p.body, p.summary))
 	return err
 }
 
-// WriteAfterSearch ends a report that [WriteBeforeSearch] began with the result early. If the search has changed the first
-// finding, it writes that again.
-func WriteAfterSearch(w io.Writer, early, r result.Result, options TextOptions) error {
-	written, p := newPrinter(early, options, maxRows-rowsOfSource), newPrinter(r, options, maxRows)
-	parts, own := []func(){p.rest, p.summary}, p.detail
-	if p.detail = written.detail; p.text(p.firstOpening) != written.text(written.firstOpening) {
-		parts, p.detail = []func(){p.firstOpening, p.rest, p.summary}, own
+// WriteAfterSearch writes what the search has added in the result r to the result early, whose report is complete. The
+// argument wasStopped says that the user has ended the search.
+func WriteAfterSearch(w io.Writer, early, r result.Result, wasStopped bool, options TextOptions) error {
+	p := newPrinter(r, options, maxRows)
+	found := findings.FoundBySearch(textfmt.MapStrings(early, textfmt.VisibleLines), p.result)
+	for i, f := range found.Findings {
+		if len(f.Lines) > 0 {
+			p.foundLines(f, i == 0)
+		}
 	}
-	_, err := io.WriteString(w, p.text(parts...))
+	hasLine := p.Len() > 0 || len(found.Remarks) > 0
+	ending := r.SearchNote
+	switch {
+	case wasStopped:
+		ending = "The search for the line was stopped."
+	case ending == "" && !hasLine:
+		ending = "The search found no line to point to."
+	}
+	p.paragraphs(wording.NonEmpty(append(found.Remarks, ending)...))
+	_, err := io.WriteString(w, p.String())
 	return err
+}
+
+// foundLines writes the source lines of a finding that the report has already named.
+func (p *printer) foundLines(f findings.Finding, isFirst bool) {
+	if !isFirst {
+		p.title("Fix later: %s", textfmt.Visible(findings.LaterEntry(f)))
+		if p.options.Verbose || slices.ContainsFunc(f.Locations, hasFix) {
+			p.source(f.Lines)
+		}
+		return
+	}
+	var places []string
+	for _, place := range f.Places {
+		places = append(places, place.String())
+	}
+	p.title("%s", textfmt.Visible(wording.JoinWith(". ", places...)))
+	p.source(f.Lines)
 }

@@ -11,12 +11,11 @@ import (
 )
 
 // The body is the part of a report between the stages and the summary. A short report has only the first finding
-// there, and a verbose one has all. The first finding's opening is the point up to which the body can be written early.
+// there, and a verbose one has all.
 
 func (p *printer) body() {
 	p.preamble()
-	p.firstOpening()
-	p.rest()
+	p.findings()
 }
 
 // preamble writes the result's notes, and the run of a single selected case.
@@ -29,20 +28,12 @@ func (p *printer) preamble() {
 	}
 }
 
-func (p *printer) firstOpening() {
-	if len(p.report.Findings) > 0 {
-		p.opening(p.report.Findings[0])
-	}
-}
-
-// rest writes what follows the opening of the first finding.
-func (p *printer) rest() {
+// findings writes what follows the preamble.
+func (p *printer) findings() {
 	var written []findings.Finding
 	for i, f := range p.report.Findings {
 		switch {
-		case i == 0:
-			p.closing(f)
-		case p.options.Verbose:
+		case i == 0 || p.options.Verbose:
 			p.finding(f)
 		case slices.ContainsFunc(f.Locations, hasFix):
 			p.title("%s", textfmt.Visible(f.Heading()))

@@ -9,9 +9,7 @@ import (
 	"isrgrade/internal/textfmt"
 )
 
-// A finding is a heading and labelled parts in a fixed order. Its opening is known before the search for the faulty
-// line has ended, and its closing only afterwards.
-
+// finding writes a heading and labelled parts in a fixed order.
 func (p *printer) finding(f findings.Finding) {
 	p.opening(f)
 	p.closing(f)

@@ -112,7 +112,7 @@ func newPrinter(r result.Result, options TextOptions, rows int) *printer {
 	// If the user asked for a particular case or for fixes, keep the most detailed level however long the report is.
 	isUnlimited := options.FirstHidden || slices.ContainsFunc(r.Locations, hasFix) || r.OnlyCase != nil
 	for _, p.detail = range details {
-		excess := p.rowsOf(p.text(p.firstOpening, p.rest, p.summary)) - rows
+		excess := p.rowsOf(p.text(p.findings, p.summary)) - rows
 		if p.detail.lessonFirst && len(p.short) > 0 && p.short[0].HasLesson {
 			excess -= p.rowsOf(p.text(func() { p.lead(p.short[0]) }))
 		}
