@@ -99,11 +99,15 @@ func (b *Grades) RememberFilled(download []byte, filled gradebook.Result, tracks
 // RememberVerified stores in the output folder which grades the platform has, as shown by a grade sheet that was downloaded
 // and verified.
 func (b *Grades) RememberVerified(verified gradebook.Result, tracks report.Tracks) error {
-	// Once the scores are on the platform, the notice that new settings have changed them has served its purpose.
+	b.forgetRescored(verified.Report)
+	return b.remember(b.withLast(verified.Record, verified), tracks)
+}
+
+// forgetRescored drops the notice that new settings have changed the scores, once those are on the platform.
+func (b *Grades) forgetRescored(verified planreport.Report) {
 	if !verified.HasDifference(func(d planreport.Difference) bool { return !d.IsUnmatched }) {
 		b.Notices.Rescored = nil
 	}
-	return b.remember(b.withLast(verified.Record, verified), tracks)
 }
 
 func (b *Grades) remember(sheet decision.Sheet, tracks report.Tracks) error {

@@ -86,10 +86,11 @@ func (s *session) forgetWorksheets() {
 	}
 	present := students.NewDirectory(s.plan.currentStudents())
 	isInMirror := func(id string) bool { return present.Has(id) && !slices.Contains(s.plan.inOtherSections, id) }
-	if !s.previous.IsFromMoodle {
-		isOutdated := func(entry decision.Entry) bool { return isInMirror(entry.ID) }
-		s.store.SheetEntries = slices.DeleteFunc(slices.Clone(s.store.SheetEntries), isOutdated)
+	// The run has also answered each entry of send about work that was newer than the graded one.
+	isOutdated := func(entry decision.Entry) bool {
+		return isInMirror(entry.ID) && (!s.previous.IsFromMoodle || entry.Kind == decision.KindNotDownloaded)
 	}
+	s.store.SheetEntries = slices.DeleteFunc(slices.Clone(s.store.SheetEntries), isOutdated)
 	s.store.Rows = slices.Clone(s.store.Rows)
 	for i, row := range s.store.Rows {
 		if isInMirror(row.ID) {

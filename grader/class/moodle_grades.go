@@ -1,21 +1,21 @@
 package class
 
 import (
+	"context"
+
+	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/gradeplan"
 	"isrgrade/grader/class/mirror"
 	"isrgrade/grader/class/moodle"
+	"isrgrade/grader/class/moodlebook"
+	"isrgrade/grader/class/pages"
 	"isrgrade/grader/class/refusal"
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/class/uploaded"
+	"isrgrade/grader/report"
 	"isrgrade/internal/suggest"
 )
-
-// A MoodleStudent is a user of Moodle as an output folder knows them.
-type MoodleStudent struct {
-	// Student has the user's own name and keys, and the id under which the results and decisions are stored. The members
-	// of a group share that id.
-	students.Student
-	Graded string // the [moodle.SubmissionRecord.Version] that was graded; "" if nothing was
-}
 
 // MoodleAddress returns the address of the assignment that the output folder belongs to, or "" if it never read one.
 func (b Grades) MoodleAddress() string { return b.run.Moodle }
@@ -25,7 +25,7 @@ func (b Grades) IsFromMoodle() bool { return b.run.IsFromMoodle }
 
 // MoodleStudents returns who each student of a class is in the output folder, by user id. The error is a *refusal.Error
 // if the folder belongs to another assignment, or if its last run graded files, whose versions are not known.
-func (b Grades) MoodleStudents(live *moodle.ClassState) (map[int64]MoodleStudent, error) {
+func (b Grades) MoodleStudents(live *moodle.ClassState) (map[int64]moodlebook.Person, error) {
 	if err := b.run.CheckMoodle(b.out, live.Address.String()); err != nil {
 		return nil, err
 	}
@@ -42,9 +42,9 @@ func (b Grades) MoodleStudents(live *moodle.ClassState) (map[int64]MoodleStudent
 		}
 	}
 	absentID := absentIDFunc(b.run.Submissions, LoadState(b.out).storedRoster().listed().Missing(b.run.Roster))
-	all := map[int64]MoodleStudent{}
+	all := map[int64]moodlebook.Person{}
 	for user, person := range (mirror.Earlier{Rows: b.store.Rows}).People(live) {
-		student := MoodleStudent{Student: person.Student()}
+		student := moodlebook.Person{Student: person.Student()}
 		student.ID = absentID(student.Student)
 		if person.Number != "" {
 			student.Keys = append(student.Keys, uploaded.ParticipantKey(person.Number))
@@ -55,4 +55,65 @@ func (b Grades) MoodleStudents(live *moodle.ClassState) (map[int64]MoodleStudent
 		all[user] = student
 	}
 	return all, nil
+}
+
+// ReadMoodle reads the grades of the output folder's assignment from Moodle. The caller must have called [LockGrades].
+func (b Grades) ReadMoodle(ctx context.Context, client *moodle.Client, tracks report.Tracks) (*moodlebook.Book, error) {
+	address, err := moodle.ParseAddress(b.run.Moodle)
+	if err != nil {
+		return nil, err
+	}
+	in := moodlebook.Input{Client: client, Log: &moodlebook.Log{Save: folder.Folder(b.out).WriteSent}}
+	if err := folder.Folder(b.out).ReadSent(in.Log); err != nil {
+		return nil, err
+	}
+	if in.Pages, err = b.pagesToSend(tracks); err != nil {
+		return nil, err
+	}
+	if in.Live, err = client.Class(ctx, address.Module); err != nil {
+		return nil, err
+	}
+	if err := in.Live.CheckPoints(); err != nil {
+		return nil, refusal.New("then run the command again", "%v", err)
+	}
+	if in.People, err = b.MoodleStudents(in.Live); err != nil {
+		return nil, err
+	}
+	return moodlebook.Read(ctx, in)
+}
+
+// pagesToSend returns the students' pages. It refuses those of other results than b has.
+func (b Grades) pagesToSend(tracks report.Tracks) (map[string]pages.Page, error) {
+	out := folder.Folder(b.out)
+	results, err := out.ReadJournal()
+	if err != nil {
+		return nil, err
+	}
+	defer results.Close()
+	state, err := out.Load(results, Plan{}.upgrader())
+	if err != nil {
+		return nil, err
+	}
+	if !state.Run.Time.Equal(b.run.Time) || len(state.Store.Log) != len(b.store.Log) {
+		return nil, refusal.New("run the command again", "another command has just changed %s", b.out)
+	}
+	plan := Plan{Out: b.out, Tracks: tracks, Students: LoadState(b.out).storedRoster()}
+	return pages.ToSend(storedSession(plan, state.Run, results, state.Store).forReports(state.Run))
+}
+
+// RememberMoodle stores what a plan has found in Moodle, and whether its scores were converted. It stores the grades
+// only if the plan has verified them.
+func (b *Grades) RememberMoodle(book *moodlebook.Book, r moodlebook.Result, how gradeplan.Choices, tracks report.Tracks) error {
+	record := r.Record
+	record.IsPreview = !how.Verify
+	record.Last = &decision.LastSheets{SheetFlags: b.LastFlags()}
+	record.Last.Scale = how.Scale
+	if !how.Verify {
+		return b.remember(record, tracks)
+	}
+	b.forgetRescored(r.Report)
+	if err := b.remember(record, tracks); err != nil {
+		return err
+	}
+	return book.Log.Settle()
 }

@@ -29,7 +29,8 @@ func (e *OtherAssignmentError) Error() string {
 // jobs has one job for each submission.
 func (b *batch) checkAssignment(jobs []job) error {
 	s := b.session
-	if s.plan.Regrade || !s.store.Rows.HasGrades() {
+	isSameInMoodle := s.plan.Mirror != nil && s.plan.moodleAddress() == s.previous.Moodle
+	if s.plan.Regrade || isSameInMoodle || !s.store.Rows.HasGrades() {
 		return nil
 	}
 	var work workCounts

@@ -206,33 +206,38 @@ func (m *termModel) verify(accepted ...string) int {
 	return len(verified.Differences)
 }
 
-// forEachTerm begins terms on each platform, and lets play continue them.
-func forEachTerm(t *testing.T, platforms termPlatforms, rounds int, play func(*termModel)) {
-	newTerm := func(t *testing.T, platform termPlatform) *termModel {
-		m := &termModel{T: t, class: newClassroom(t, nil), platform: platform}
-		m.class.plan.Grading.Options.ScoreOnly = true
-		m.downloads = []snapshot{{versions: map[string]int{}}}
-		m.decided = map[string]int{}
-		m.deducted = map[string]result.Points{}
-		return m
-	}
-	// A class of its own tells what each version earns.
+func newTerm(t *testing.T, platform termPlatform) *termModel {
+	m := &termModel{T: t, class: newClassroom(t, nil), platform: platform}
+	m.class.plan.Grading.Options.ScoreOnly = true
+	m.downloads = []snapshot{{versions: map[string]int{}}}
+	m.decided = map[string]int{}
+	m.deducted = map[string]result.Points{}
+	return m
+}
+
+// earnedByVersions returns what each version earns, modulo 3. A class of its own tells that.
+func earnedByVersions(t *testing.T) (earned [3]result.Points) {
 	sample := newTerm(t, newCanvasPlatform(t))
 	each := snapshot{sample.platform.export(), map[string]int{"1": 3, "2": 1, "3": 2}}
 	sample.batch(each, each, false)
 	for i, graded := range sample.open().book.Results {
-		if slices.Contains(sample.earned[:], graded.Score()) {
+		if slices.Contains(earned[:], graded.Score()) {
 			t.Fatalf("the score %s does not identify a version", graded.Score())
 		}
-		sample.earned[i] = graded.Score()
+		earned[i] = graded.Score()
 	}
+	return earned
+}
 
+// forEachTerm begins terms on each platform, and lets play continue them.
+func forEachTerm(t *testing.T, platforms termPlatforms, rounds int, play func(*termModel)) {
+	earned := earnedByVersions(t)
 	for name, newPlatform := range platforms {
 		for round := range rounds {
 			t.Run(fmt.Sprint(name, "/", round), func(t *testing.T) {
 				t.Parallel()
 				m := newTerm(t, newPlatform(t))
-				m.earned = sample.earned
+				m.earned = earned
 				m.random = rand.New(rand.NewPCG(tier.SeedFrom(round), 0))
 				m.handIn("1")
 				m.handIn("2")

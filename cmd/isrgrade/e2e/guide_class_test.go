@@ -9,8 +9,10 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"isrgrade/cmd/isrgrade/internal/export"
+	"isrgrade/internal/testing/fakemoodle"
 )
 
 // examplePrograms returns the C programs of the guides' class.
@@ -129,5 +131,28 @@ func (c *exampleCourse) wantGrades(t *testing.T, want map[string]string) {
 	}
 	if !maps.Equal(got, want) {
 		t.Errorf("the platform has the grades %v, want %v", got, want)
+	}
+}
+
+// startExampleMoodle starts a site with an assignment of 20 points. Ada hands in on time, Ben an hour late, and Cy not
+// at all.
+func startExampleMoodle(t *testing.T, ofAda, ofBen string) (site *fakemoodle.Site, users []int) {
+	due := time.Now().Add(-24 * time.Hour)
+	site = fakemoodle.Start(fakemoodle.Settings{Max: 20, Due: due})
+	t.Cleanup(site.Close)
+	for _, name := range []string{"Ada", "Ben", "Cy"} {
+		users = append(users, site.Enroll(fakemoodle.Student{First: name}))
+	}
+	site.HandIn(users[0], fakemoodle.Work{Files: fakemoodle.Files{"leader.c": ofAda}, At: due.Add(-time.Hour)})
+	site.HandIn(users[1], fakemoodle.Work{Files: fakemoodle.Files{"leader.c": ofBen}, At: due.Add(time.Hour)})
+	return site, users
+}
+
+func wantGradebook(t *testing.T, site *fakemoodle.Site, users []int, want ...string) {
+	t.Helper()
+	for i, user := range users {
+		if got := site.Record(user).Gradebook; got != want[i] {
+			t.Errorf("the gradebook has %q for user %d, want %q", got, user, want[i])
+		}
 	}
 }

@@ -33,6 +33,7 @@ var blockingArgs = map[string][]string{
 	"merge":              {"missing -o out"},
 	"grades":             {""},
 	"grades verify":      {"--results fifo --sheet fifo"},
+	"grades send":        {"--results fifo"},
 	"grades fill":        {"--results fifo --sheet fifo"},
 	"expect":             {"", "fifo"},
 	"explain":            {"", "empty-log"},

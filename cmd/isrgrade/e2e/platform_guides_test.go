@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"testing"
 
+	"isrgrade/internal/testing/fakemoodle"
 	"isrgrade/internal/testing/tier"
 )
 
@@ -50,12 +51,25 @@ func TestIntegrationDocumentsShowATermOnMoodle(t *testing.T) {
 	ben := &exampleStudent{id: 502, firstName: "Ben", program: wrongRule, submittedTime: "11:00 AM", lateBy: "1 hour"}
 	cy := &exampleStudent{id: 503, firstName: "Cy"}
 	course := &exampleCourse{students: []*exampleStudent{ada, ben, cy}, format: moodleDownloads}
-	reader := guideReader{dir: t.TempDir(), course: course, atHeading: map[string]func(){
+	site, users := startExampleMoodle(t, right, wrongRule)
+	reader := guideReader{dir: t.TempDir(), moodle: site}
+	reader.atHeading = map[string]func(){
 		"Grade again": func() {
+			site.TypeGrade(users[0], "19")
+			site.HandIn(users[1], fakemoodle.Work{Files: fakemoodle.Files{"leader.c": right}})
+		},
+		"Without the web service": func() {
+			wantGradebook(t, site, users, "19", "18", "0")
+			if reader.commands > 12 {
+				t.Errorf("the term on the web service takes %d commands, want at most 12", reader.commands)
+			}
+			reader = guideReader{dir: t.TempDir(), course: course, atHeading: reader.atHeading}
+		},
+		"Grade again with files": func() {
 			ada.grade = "95.00"
 			ben.program, ben.submittedTime, ben.lateBy = right, "11:37 PM", "13 hours 37 mins"
 		},
-	}}
+	}
 
 	reader.follow(t, "moodle.md")
 

@@ -54,7 +54,13 @@ func TestIntegrationEveryCommandOfTheReadmeWorks(t *testing.T) {
 	course := &exampleCourse{students: []*exampleStudent{ada, {id: 102, firstName: "Ben"}}, format: canvasDownloads}
 	course.format.header = strings.Replace(course.format.header, "100.00", "20.00", 1)
 	dir, ran := t.TempDir(), 0
+	site, users := startExampleMoodle(t, right, right)
+	onMoodle := guideReader{dir: t.TempDir(), moodle: site} // That route is another assignment's.
 	for line := range commandsOf(string(text)) {
+		if strings.Contains(line, "--moodle") || strings.Contains(line, "batch -o") || strings.Contains(line, "grades send") {
+			onMoodle.shell(t, strings.Replace(line, "grades send", "grades send --yes", 1))
+			continue
+		}
 		if strings.Contains(line, "--roster") || strings.Contains(line, "grades verify") {
 			course.exchangeFiles(t, dir, line)
 		}
@@ -67,6 +73,7 @@ func TestIntegrationEveryCommandOfTheReadmeWorks(t *testing.T) {
 		t.Error("the README shows no isrgrade command")
 	}
 	course.wantGrades(t, map[string]string{"Ada": "20.00", "Ben": ""})
+	wantGradebook(t, site, users, "20", "20", "")
 }
 
 func TestCIRunsTheMakeCommandsOfTheReadme(t *testing.T) {

@@ -8,6 +8,7 @@
 package attention
 
 import (
+	"cmp"
 	"slices"
 
 	"isrgrade/grader/class/decision"
@@ -95,6 +96,9 @@ func needsAttention(class Index, isFilling bool) Attention {
 		entries := byKind[t.kind]
 		for _, text := range ofClass[t.kind] {
 			entries = append(entries, AttentionEntry{Kind: t.kind, Text: text, NotDismissible: true})
+		}
+		if class.Notices.IsFromMoodle {
+			t.title = cmp.Or(t.moodleTitle, t.title)
 		}
 		if len(entries) > 0 {
 			list = append(list, Concern{t.title, entries})

@@ -139,12 +139,18 @@ func (s *recordSet) isChosen(r *StudentRecord, several decision.Entry) bool {
 	return r.Result.PointsSet && (r.hasProgram() || slices.Contains(answered, string(decision.KindMatch)))
 }
 
+// RunBatch is the advice for work that is only in Moodle, if batch reads its web service.
+const RunBatch = "run isrgrade batch"
+
 // aboutOtherWork returns the function that asks about the entries of a kind, which do not name their student.
 func aboutOtherWork(kind decision.EntryKind) func(StudentRecord) []Question {
 	return func(r StudentRecord) (all []Question) {
 		for _, e := range r.Entries {
 			if e.Kind != kind || kind == decision.KindUngraded && r.hasSeen(e.Detail) {
 				continue
+			}
+			if kind == decision.KindNotDownloaded && r.isFromMoodle {
+				e.Advice = RunBatch
 			}
 			q := question(e.Key(), r.message(e.Problem, e.Advice))
 			q.Folder = e.Folder

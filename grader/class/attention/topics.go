@@ -33,7 +33,9 @@ type topic struct {
 	kind  Kind
 	ask   func(StudentRecord) []Question
 	title string
-	lead  string // what must precede an entry's reason where the title is not shown
+	// moodleTitle takes the place of a title that speaks of a sheet, if the class comes from Moodle's web service.
+	moodleTitle string
+	lead        string // what must precede an entry's reason where the title is not shown
 	// holds reports whether an open question makes a [Hold]. It is nil for the topics that hold nobody: those about the
 	// class or the sheet, and doubts whether a score is fair.
 	holds         func(StudentRecord) bool
@@ -61,11 +63,11 @@ func allTopics() []topic {
 	}
 	last := []topic{
 		{kind: "unfilled", ask: ofKind(decision.KindUnfilled),
-			title: "cells left unchanged"},
+			title: "cells left unchanged", moodleTitle: "grades left unchanged"},
 		{kind: notInSheet, ask: askNotInSheet,
-			title: "submissions that are not in the sheet"},
+			title: "submissions that are not in the sheet", moodleTitle: "submissions of students whom Moodle does not list"},
 		{kind: emptyRow, ask: askEmptyRow,
-			title: "students of the sheet without a submission"},
+			title: "students of the sheet without a submission", moodleTitle: "students in Moodle without a submission"},
 		{kind: "match", ask: ofKind(decision.KindMatch),
 			title: "matches to check"},
 	}

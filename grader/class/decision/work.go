@@ -63,9 +63,12 @@ func NamedBy(id, unmatched string) Entry {
 
 // NotDownloaded returns the entry for a student of whom the platform has a version of the work that no download had.
 // Unless the student has a score to accept, no decision settles it.
-func NotDownloaded(version string, hasScore bool) Entry {
+func NotDownloaded(version string, hasScore, hasFiles bool) Entry {
 	entry := Entry{Kind: KindNotDownloaded, Detail: cmp.Or(version, "no date"), NotDismissible: !hasScore}
-	const problem = "the platform has a submission that was not graded"
+	problem := "the platform has a submission that was not graded"
+	if hasFiles {
+		problem = "the work on the platform has changed since it was graded"
+	}
 	return entry.Saying(Message{Problem: problem, Advice: uploaded.DownloadAgain})
 }
 

@@ -22,6 +22,7 @@ const (
 	factsFile    = "facts.json"
 	rosterFile   = "roster.json"
 	reportsFile  = "reports.json"
+	sentFile     = "sent.json"
 )
 
 func currentSchema() string { return manifest.SchemaPrefix + strconv.Itoa(manifest.SchemaNumber) }

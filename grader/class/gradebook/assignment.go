@@ -107,9 +107,9 @@ func (c *column) lateness(student gradesheet.Student) string {
 // terms returns the words in which a plan for the column is described.
 func (c *column) terms() planreport.Terms {
 	t := planreport.Terms{
-		Place: "the sheet", Platform: "Moodle", NoStudent: "no row of the sheet matches",
+		Place: "the sheet", Cell: "cell", Platform: "Moodle", NoStudent: "no row of the sheet matches",
 		Write: "fill this sheet, and upload it", WriteZero: "fill with --zero-missing",
-		Number: c.formatPoints, HasStatus: c.list.Worksheet.HasStatus(),
+		Download: uploaded.DownloadAgain, Number: c.formatPoints, HasStatus: c.list.Worksheet.HasStatus(),
 	}
 	for _, student := range c.list.Students {
 		shown := planreport.Shown{Status: cmp.Or(student.Status, student.Extension)}

@@ -18,6 +18,8 @@ type Assignment struct {
 type Features struct {
 	// ShowsWork is set if the platform tells who has handed in, so that a zero of its own needs no second look.
 	ShowsWork bool
+	// ShowsLockedGrades is set if the grade of a locked student is the one that counts. Otherwise it may be another.
+	ShowsLockedGrades bool
 	// HidesPenalty is set if the platform may deduct points for late work without showing that in the grade.
 	HidesPenalty bool
 	// HasScale is set if the assignment takes words instead of points, and EnforcesMax if it takes no bonus.
@@ -25,7 +27,8 @@ type Features struct {
 	// IsOwnList is set if no platform holds the grades, so that a zero must be written every time. IsRoster is set if
 	// that list does not even show the grades that were written before.
 	IsOwnList, IsRoster bool
-	// MayBeSameVersion reports whether two values of [Student.Version] can stand for the same moment.
+	// MayBeSameVersion reports whether two values of [Student.Version] can stand for the same moment. Only a platform
+	// that sets [Status.IsReopened] needs it.
 	MayBeSameVersion func(a, b string) bool
 }
 
@@ -40,7 +43,7 @@ type Student struct {
 	Version string
 	Grade   uploaded.Grade
 
-	IsLocked bool // the grade cannot be changed, and the one that counts may be another
+	IsLocked bool // the grade cannot be changed
 	IsStaff  bool // the person need not hand anything in
 	// IsOutdated is set if the platform is known to have had a later grade than Grade.
 	IsOutdated bool
@@ -53,6 +56,8 @@ type Status struct {
 	IsReopened bool // an earlier attempt was handed in, and the new one is still empty
 	NeedsGrade bool // the platform shows a mark for ungraded work in place of the grade, or beside it
 	IsLate     bool
+	// HasChangedWork is set if the platform knows that its work is not the version that was graded.
+	HasChangedWork bool
 
 	HasExtension  bool
 	HasOwnDueDate bool

@@ -80,8 +80,9 @@ func (it Item) ID() string {
 func (p *planner) classify(it *Item, agrees bool) Outcome {
 	d := &it.Difference
 	d.Reason = it.Obstacle
+	mayBeOverridden := it.IsLocked && !p.Features.ShowsLockedGrades
 	switch {
-	case it.IsAccepted && agrees && !it.IsLocked && it.Hold == nil:
+	case it.IsAccepted && agrees && !mayBeOverridden && it.Hold == nil:
 		return Agrees // There was nothing to accept.
 	case it.IsAccepted:
 		return Accepted
@@ -102,7 +103,7 @@ func (p *planner) classify(it *Item, agrees bool) Outcome {
 	case d.LacksZero:
 		d.Reason = ZeroNotArrived
 		d.CanWrite, d.PlatformMayBeRight = true, true
-	case agrees && it.IsLocked:
+	case agrees && mayBeOverridden:
 		d.Reason, d.PlatformMayBeRight = MayBeOverridden, true
 	case agrees:
 		return Agrees
@@ -142,7 +143,7 @@ func (p *planner) advise(it *Item) {
 		}
 		return
 	}
-	if d.IsChanged {
+	if d.IsChanged || it.Obstacle == Locked {
 		d.AgreeingScore = p.agreeingScore(it)
 	}
 	if d.IsChanged && it.State != External && base[0].Points != nil {
@@ -153,7 +154,7 @@ func (p *planner) advise(it *Item) {
 // agreeingScore returns the value of [Remedies.AgreeingScore].
 func (p *planner) agreeingScore(it *Item) *result.Points {
 	grade := it.gradeAfter()
-	if len(it.Scored) != 1 || grade.Points == nil || it.IsLocked {
+	if len(it.Scored) != 1 || grade.Points == nil || it.IsLocked && !p.Features.ShowsLockedGrades {
 		return nil
 	}
 	scored := it.Scored[0]

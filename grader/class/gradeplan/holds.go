@@ -68,8 +68,9 @@ func (it *Item) entriesOfOtherWork() (entries []decision.Entry) {
 		found = append(found, decision.OneOfSeveral("", it.allIDs))
 	}
 	needsGrade := it.Status.NeedsGrade && !it.hasNoProgram
-	if !it.IsWaiting && !it.HasFiles() && (needsGrade || it.isNotDownloaded()) {
-		found = append(found, decision.NotDownloaded(it.Version, len(it.Matched) > 0))
+	lacksFiles := !it.IsWaiting && !it.HasFiles() && (needsGrade || it.isNotDownloaded())
+	if lacksFiles || it.Status.HasChangedWork {
+		found = append(found, decision.NotDownloaded(it.Version, len(it.Matched) > 0, it.HasFiles()))
 	}
 	for _, entry := range found {
 		for _, entry.ID = range it.allIDs {

@@ -35,6 +35,7 @@ type Student struct {
 	Work          SubmissionRecord `json:"-"` // the newest attempt that has work, or the zero value
 	Extension     time.Time        `json:"-"` // zero for none
 	WorkflowState string           `json:"-"`
+	Status        Status           `json:"-"` // read for each reopened attempt, and otherwise the zero value
 }
 
 // With returns the student with the attempts and the extension of a newer status.
@@ -42,6 +43,8 @@ func (s Student) With(status Status) Student {
 	s.Newest = status.Newest.Submission
 	s.Work = status.Work().Submission
 	s.Extension = status.Extension
+	s.WorkflowState = status.GradingStatus
+	s.Status = status
 	return s
 }
 

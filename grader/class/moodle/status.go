@@ -17,6 +17,9 @@ type Attempt struct {
 // FeedbackFiles returns the feedback files of all teachers.
 func (a Attempt) FeedbackFiles() []File { return a.FeedbackPlugins.files() }
 
+// Comment returns the HTML of the feedback comment, or "".
+func (a Attempt) Comment() string { return a.FeedbackPlugins.text("comments") }
+
 // A Status is all that Moodle tells about one student's attempts. Moodle leaves out the grade and feedback of the
 // newest attempt while the student cannot see them, as before a marking workflow has released them.
 type Status struct {

@@ -51,9 +51,11 @@ type SubmissionRecord struct {
 func (s SubmissionRecord) Files() []File { return s.Plugins.files() }
 
 // Text returns the HTML that the student has typed into Moodle, or "".
-func (s SubmissionRecord) Text() string {
-	for _, plugin := range s.Plugins {
-		if plugin.Type == "onlinetext" && len(plugin.EditorFields) > 0 {
+func (s SubmissionRecord) Text() string { return s.Plugins.text("onlinetext") }
+
+func (all plugins) text(kind string) string {
+	for _, plugin := range all {
+		if plugin.Type == kind && len(plugin.EditorFields) > 0 {
 			return plugin.EditorFields[0].Text
 		}
 	}

@@ -218,8 +218,12 @@ func writeIfChanged(out, name string, content []byte) error {
 	return nil
 }
 
-// removeOldPages removes the pages of submissions that have no current result. It tells them from the instructor's own
-// files by the content security policy that all our pages have.
+// IsPage tells a page of ours from an instructor's own file, by the content security policy that all our pages have.
+func IsPage(text []byte) bool {
+	return bytes.Contains(text, []byte(`"Content-Security-Policy" content="default-src &#39;none&#39;`))
+}
+
+// removeOldPages removes the pages of submissions that have no current result.
 func removeOldPages(folder string, pages map[string]string, summaries []attention.Summary) error {
 	keep := map[string]bool{}
 	for _, summary := range summaries {
@@ -234,7 +238,7 @@ func removeOldPages(folder string, pages map[string]string, summaries []attentio
 			continue
 		}
 		text, _ := os.ReadFile(filepath.Join(folder, file.Name())) // a file that cannot be read stays
-		if !bytes.Contains(text, []byte(`"Content-Security-Policy" content="default-src &#39;none&#39;`)) {
+		if !IsPage(text) {
 			continue
 		}
 		if err := osfile.RemoveIfExists(filepath.Join(folder, file.Name())); err != nil {

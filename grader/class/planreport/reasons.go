@@ -16,10 +16,7 @@ import (
 // This file has the sentence for each of the plan's reasons. Output folders store those of [gradeplan.Item.Obstacle]
 // and [gradeplan.NoZero] in the keys of entries, so an entry whose sentence changes is listed again.
 
-const (
-	noSubmission = "there is no submission"
-	emptyTheCell = "empty the cell on the platform"
-)
+const noSubmission = "there is no submission"
 
 func (t Terms) whyDifferent(it gradeplan.Item, shown Shown) string {
 	switch d := it.Difference; {
@@ -28,7 +25,8 @@ func (t Terms) whyDifferent(it gradeplan.Item, shown Shown) string {
 	case it.Outcome == gradeplan.Accepted:
 		return ""
 	case d.WasAccepted:
-		earlier := "the cell was accepted when the results had " + cmp.Or(t.numbers(d.AcceptedScores), "no score")
+		then := cmp.Or(t.numbers(d.AcceptedScores), "no score")
+		earlier := fmt.Sprintf("the %s was accepted when the results had %s", t.Cell, then)
 		return wording.JoinWith("; ", t.explain(it.Obstacle, it, shown), earlier)
 	default:
 		return t.explain(d.Reason, it, shown)
@@ -45,6 +43,8 @@ func (t Terms) explain(reason gradeplan.Reason, it gradeplan.Item, shown Shown) 
 		return t.whyRefused(reason, it.Scores[0], it)
 	case gradeplan.NotWritten:
 		return t.Write
+	case gradeplan.Conflict:
+		return "that score was never uploaded, and the " + t.Cell + " was changed on the platform"
 	case gradeplan.ArrivalUnknown:
 		const text = "the score was written into a reopened attempt, and only %s's gradebook shows whether it " +
 			"arrived; look there before you choose"
@@ -71,13 +71,14 @@ func fixedSentence(reason gradeplan.Reason) string {
 			"as a late policy does",
 		gradeplan.ExternalGrade:     "isrgrade has no record of writing that grade",
 		gradeplan.ChangedOnPlatform: "it was changed on the platform",
-		gradeplan.Conflict:          "that score was never uploaded, and the cell was changed on the platform",
 		gradeplan.EmptyAttempt: "the attempt is reopened and empty; to count an earlier attempt, give its score " +
 			"with decide --points",
 		gradeplan.SubmissionGone: "a submission was graded, but the last download lacks it; " + uploaded.DownloadAgain,
 		gradeplan.ZeroNotArrived: noSubmission + ", and the 0 that was written did not arrive",
 	}[reason]
 }
+
+func (t Terms) emptyTheCell() string { return "empty the " + t.Cell + " on the platform" }
 
 func (t Terms) hasGrade(shown Shown) string { return fmt.Sprintf("%s says %q", t.Place, shown.Grade) }
 
@@ -94,9 +95,9 @@ func (t Terms) whyRefused(reason gradeplan.Reason, grade result.Points, it grade
 
 func (t Terms) howToRemovePoints(allowsZero bool) string {
 	if allowsZero {
-		return t.WriteZero + " to give 0, or " + emptyTheCell
+		return t.WriteZero + " to give 0, or " + t.emptyTheCell()
 	}
-	return emptyTheCell
+	return t.emptyTheCell()
 }
 
 // whyNoZero returns why the zero that was asked for is not given, or "".
@@ -166,7 +167,7 @@ func (t Terms) insteadOfReplacing(e *gradeplan.ReplaceError) string {
 	case e.Undone != gradeplan.NotUndone:
 		return leaveOut + ", and " + t.howToRemovePoints(e.Undone == gradeplan.UndoneAllowsZero)
 	case e.Item.Obstacle == gradeplan.NoSubmission && e.Item.Grade.Points != nil:
-		return leaveOut + "; to remove that grade, " + emptyTheCell
+		return leaveOut + "; to remove that grade, " + t.emptyTheCell()
 	}
 	return leaveOut
 }

@@ -6,7 +6,6 @@ import (
 
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/gradeplan"
-	"isrgrade/grader/class/uploaded"
 	"isrgrade/grader/result"
 )
 
@@ -107,7 +106,7 @@ func (t Terms) missingEntry(it gradeplan.Item, shown Shown) decision.Entry {
 	}
 	if missing.IsNotDownloaded {
 		entry.NotDismissible = true
-		advice = cmp.Or(advice, uploaded.DownloadAgain)
+		advice = cmp.Or(advice, t.Download)
 	}
 	if missing.HasEarlyZero && it.Hold == nil {
 		advice = cmp.Or(advice, "if the student still has time, empty the grade on the platform")

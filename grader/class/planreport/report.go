@@ -18,9 +18,12 @@ import (
 // Terms are the words of the place that a plan's assignment was read from.
 type Terms struct {
 	Place    string // such as "the sheet"
+	Cell     string // what holds one grade there, such as "cell"
 	Platform string // the name of the platform, if it refuses some grades
 	// Write says how to get a score onto the platform, and WriteZero how to get a zero there.
 	Write, WriteZero string
+	// Download says how to get the work that only the platform has.
+	Download string
 	// NoStudent says that a submission matches nobody.
 	NoStudent string
 	Number    func(result.Points) string

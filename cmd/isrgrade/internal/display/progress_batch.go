@@ -83,13 +83,23 @@ func (p *BatchProgress) Downloaded(done, all int) {
 		fmt.Fprintln(p.out, "Moodle has no new files")
 	case done == 0:
 		fmt.Fprintf(p.out, "downloading %s from Moodle\n", textfmt.Plural(all, "submission", "submissions"))
-		if canRedraw(p.out) {
-			p.startBar("downloading", all)
-		}
+	}
+	p.count("downloading", "downloaded", done, all)
+}
+
+// Sent shows how many of the writes to Moodle are done.
+func (p *BatchProgress) Sent(done, all int) { p.count("sending", "sent", done, all) }
+
+// count shows the progress of a transfer. It must be called before the first step, and after each.
+func (p *BatchProgress) count(activity, finished string, done, all int) {
+	switch {
+	case done == 0 && all > 0 && canRedraw(p.out):
+		p.startBar(activity, all)
+	case done == 0:
 	case p.bar != nil:
 		_ = p.bar.Add(1) // failing to draw the bar is harmless
 	case done%submissionsPerLine == 0:
-		fmt.Fprintf(p.out, "downloaded %d of %d\n", done, all)
+		fmt.Fprintf(p.out, "%s %d of %d\n", finished, done, all)
 	}
 }
 

@@ -14,16 +14,16 @@ import (
 
 // This file builds the commands that fill and verify suggest.
 
-// sameSheet is the [display.SheetCommand] of the job.
-func (j *job) sameSheet(name string, flags ...string) string {
-	if name != "fill" {
-		return j.command(name, j.filled.MayBeOld && j.filled.Warnings != nil, flags)
+// sameSheet is the [display.GradesCommand] of the job.
+func (j *job) sameSheet(step display.Step, flags ...string) string {
+	if step == display.Verify {
+		return j.command("verify", j.filled.MayBeOld && j.filled.Warnings != nil, flags)
 	}
 	lacksZero := j.filled.HasDifference(func(d planreport.Difference) bool { return d.LacksZero })
 	if lacksZero || j.ctx.Bool("zero-missing") {
 		flags = append(flags, "--zero-missing")
 	}
-	return j.command(name, j.filled.MayBeOld || j.filled.IsStale, append(flags, j.writeFlag()))
+	return j.command("fill", j.filled.MayBeOld || j.filled.IsStale, append(flags, j.writeFlag()))
 }
 
 // command returns "grades NAME" with the given flags, for the job's sheet or for a new download of it.

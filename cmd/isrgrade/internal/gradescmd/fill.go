@@ -34,6 +34,9 @@ func fill(c *console.Console, ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
+	if err := j.planSheet(); err != nil {
+		return err
+	}
 	if j.writes() && j.filled.IsStale {
 		return usage.Errorf("nothing is written: %s", j.describeAge())
 	}

@@ -14,11 +14,45 @@ import (
 // New returns the command.
 func New(c *console.Console) *cli.Command {
 	return &cli.Command{
-		Name:        "grades",
-		Usage:       "fill in a grade sheet or a roster, and verify the upload",
-		Description: "Example: isrgrade grades fill --results graded --sheet grades.csv",
-		Subcommands: []*cli.Command{gradesFillCommand(c), gradesVerifyCommand(c)},
+		Name:  "grades",
+		Usage: "send the grades to Moodle or fill in a grade sheet, and verify them",
+		Description: "Example: isrgrade grades send --results graded\n" +
+			"         isrgrade grades fill --results graded --sheet grades.csv",
+		Subcommands: []*cli.Command{gradesSendCommand(c), gradesFillCommand(c), gradesVerifyCommand(c)},
 	}
+}
+
+func gradesSendCommand(c *console.Console) *cli.Command {
+	return &cli.Command{
+		Name:  "send",
+		Usage: "write the grades and the students' pages to Moodle",
+		Description: "The output folder must come from a batch that has read Moodle; see init --moodle. " +
+			"The command shows what would change, asks, writes, and reads the grades back. " +
+			"Without a terminal and without --yes, it only shows the changes.\n\n" +
+			"A grade that isrgrade did not write is left alone, and listed. So is that of a student who has handed " +
+			"in again. If the command is interrupted, run it again to finish.\n\n" +
+			"Example: isrgrade grades send --results graded --zero-missing\n\n" +
+			"Exit status: 0 if every grade has arrived, 1 if some are unsent or differ, 2 for wrong usage, " +
+			"3 if Moodle cannot be reached.",
+		Flags: []cli.Flag{
+			&cli.StringFlag{Name: "results", Usage: "the output `FOLDER` of isrgrade batch"},
+			cmdflag.Toggle("scale", "convert the points to the assignment's maximum"),
+			replaceFlag(), zeroMissingFlag(),
+			cmdflag.Toggle("yes", "send without asking"),
+		},
+		Action: c.Action(inTurn(send)),
+	}
+}
+
+func replaceFlag() cli.Flag {
+	return &cli.StringSliceFlag{
+		Name:  "replace",
+		Usage: "write the final score of the students `ID,...` or of all, even over a grade that isrgrade did not write",
+	}
+}
+
+func zeroMissingFlag() cli.Flag {
+	return cmdflag.Toggle("zero-missing", "give 0 to the students who handed in nothing")
 }
 
 func gradesFillCommand(c *console.Console) *cli.Command {
@@ -39,12 +73,7 @@ func gradesFillCommand(c *console.Console) *cli.Command {
 			"         isrgrade grades fill --results graded --write-changes",
 		Flags: append(sheetFlags(),
 			cmdflag.Toggle("keep", "leave the cells that already have a grade"),
-			&cli.StringSliceFlag{
-				Name: "replace",
-				Usage: "write the final score of the students `ID,...` or of all, " +
-					"even over a grade that isrgrade did not write",
-			},
-			cmdflag.Toggle("zero-missing", "give 0 to the students who handed in nothing"),
+			replaceFlag(), zeroMissingFlag(),
 			cmdflag.Toggle("write-changes", "write the rows that change to a new file, to upload to the platform"),
 			cmdflag.Toggle("write", "write the whole filled sheet to a new file"),
 		),
@@ -55,8 +84,9 @@ func gradesFillCommand(c *console.Console) *cli.Command {
 func gradesVerifyCommand(c *console.Console) *cli.Command {
 	return &cli.Command{
 		Name:  "verify",
-		Usage: "compare a fresh download with the final scores",
-		Description: "After you have uploaded a filled sheet, download the sheet again " +
+		Usage: "compare Moodle or a fresh download with the final scores",
+		Description: "If the last batch has read Moodle, this command reads the grades there, unless --sheet is given.\n\n" +
+			"After you have uploaded a filled sheet, download the sheet again " +
 			"and save it over the last one, or give it as --sheet. The command names " +
 			"each student whose cell is not the final score and, with Moodle, who has handed in again. It writes no sheet.\n\n" +
 			"No sheet shows work that was handed in to Canvas after you downloaded the submissions, or whether students can see their grades.\n\n" +

@@ -32,29 +32,30 @@ type job struct {
 	isStored bool // the output folder now remembers the sheet and its flags
 }
 
-// newJob reads the results and the sheet, and fills or verifies it in memory.
+// newJob reads the results.
 func newJob(c *console.Console, ctx *cli.Context, maxArgs int) (*job, error) {
 	j := &job{c: c, ctx: ctx, sheet: ctx.String("sheet")}
 	if ctx.String("results") == "" || ctx.NArg() > maxArgs {
 		return nil, j.askFor("the results and the sheet", "graded")
 	}
-	if err := j.readResults(); err != nil {
-		return nil, err
-	}
+	var err error
+	j.book, err = readResults(ctx.String("results"))
+	return j, err
+}
+
+// planSheet reads the sheet, and fills or verifies it in memory.
+func (j *job) planSheet() error {
 	sheet, err := j.readSheet()
 	if err != nil {
-		return nil, err
+		return err
 	}
 	if err := j.findUnseen(); err != nil {
-		return nil, err
+		return err
 	}
 	if j.filled, err = j.book.FillSheet(sheet, j.options()); err != nil {
-		return nil, usage.Wrap(err)
+		return usage.Wrap(err)
 	}
-	if err := j.checkSomeRowMatches(); err != nil {
-		return nil, err
-	}
-	return j, nil
+	return j.checkSomeRowMatches()
 }
 
 // checkSomeRowMatches refuses a sheet in which no submission has a row. It is probably that of another assignment.
@@ -75,13 +76,15 @@ func (j *job) askFor(what, results string) error {
 	return usage.Errorf("give %s, as in: %s", textfmt.Visible(what), textfmt.Visible(example))
 }
 
-func (j *job) readResults() (err error) {
-	if j.book, err = setup.ReadGrades(j.ctx.String("results")); errors.As(err, new(*class.ReportsError)) {
-		return err
-	} else if err != nil {
-		return usage.Errorf("--results: %w", err)
+func readResults(path string) (class.Grades, error) {
+	book, err := setup.ReadGrades(path)
+	if errors.As(err, new(*class.ReportsError)) {
+		return book, err
 	}
-	return setup.CheckSettingsApplied(j.book.Folder())
+	if err != nil {
+		return book, usage.Errorf("--results: %w", err)
+	}
+	return book, setup.CheckSettingsApplied(book.Folder())
 }
 
 func (j *job) readSheet() (sheet *gradebook.Sheet, err error) {
@@ -101,6 +104,9 @@ func (j *job) readSheet() (sheet *gradebook.Sheet, err error) {
 func (j *job) rememberedSheet() (string, error) {
 	paths, results := j.book.LastSheets(), j.ctx.String("results")
 	switch {
+	case len(paths) == 0 && j.book.IsFromMoodle():
+		send := suggest.Command("grades send --results %s", results)
+		return "", usage.Errorf("give a sheet as --sheet, or send the grades to Moodle without one: %s", textfmt.Visible(send))
 	case len(paths) == 0:
 		return "", j.askFor("the platform's sheet, or a roster", results)
 	case len(paths) > 1:

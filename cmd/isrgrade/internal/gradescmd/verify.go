@@ -22,6 +22,12 @@ func verify(c *console.Console, ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
+	if j.sheet == "" && j.book.IsFromMoodle() {
+		return verifyMoodle(c, ctx, j.book)
+	}
+	if err := j.planSheet(); err != nil {
+		return err
+	}
 	if err := j.checkVerifiable(); err != nil {
 		return err
 	}

@@ -1,0 +1,159 @@
+package display
+
+import (
+	"io"
+	"slices"
+
+	"isrgrade/grader/class"
+	"isrgrade/grader/class/gradeplan"
+	"isrgrade/grader/class/moodlebook"
+	"isrgrade/grader/class/planreport"
+	"isrgrade/internal/textfmt"
+)
+
+// This file has what "grades send" and "grades verify" print about Moodle's web service.
+
+func moodleList(out io.Writer, r moodlebook.Result, book class.Grades, command GradesCommand) differenceList {
+	return differenceList{out: out, report: r.Report, book: book, command: command, isMoodle: true}
+}
+
+// MoodleChanges lists what "grades send" is about to write, and what it leaves.
+func MoodleChanges(out io.Writer, r moodlebook.Result, book class.Grades, command GradesCommand) {
+	l := moodleList(out, r, book, command)
+	var changes, pagesAlone []string
+	for _, w := range r.Writes {
+		for _, it := range w.Items {
+			if it.Write != nil {
+				changes = append(changes, describeWrite(w, it))
+			} else if w.Grade == nil {
+				pagesAlone = append(pagesAlone, planreport.Label(it))
+			}
+		}
+	}
+	l.line("%q in Moodle: %s, %s already", r.Name, textfmt.Plural(len(changes), "grade changes", "grades change"),
+		textfmt.Plural(r.Same, "student has the score", "students have their scores"))
+	for _, change := range changes {
+		l.line("  %s", change)
+	}
+	if pagesAlone != nil {
+		count := textfmt.Plural(len(pagesAlone), "student gets", "students get")
+		l.line("%s only a new page: %s", count, textfmt.FirstFew(pagesAlone, maxNamedStudents))
+	}
+	for _, d := range r.LateDeductions {
+		if slices.ContainsFunc(r.Plan.Items, func(it gradeplan.Item) bool { return it.Key() == d.Key && it.Write != nil }) {
+			const text = "warning: %s is late, and has your deduction of %s. Moodle's late penalty comes on top of that."
+			l.line(text, d.Student, d.LateDeduction)
+			l.line("  to remove your deduction: %s", howToRemoveDeduction(book, d.ID))
+		}
+	}
+	differences, _ := splitByRow(r.Differences)
+	if differences != nil {
+		l.line("leaves %s:", textfmt.Plural(len(differences), "grade", "grades"))
+	}
+	l.writeDifferences(differences)
+	l.writeSettled()
+	l.writeChoice(differences)
+	l.writeNotes(r.Unsent)
+}
+
+const maxNamedStudents = 20
+
+func describeWrite(w moodlebook.Write, it gradeplan.Item) string {
+	old := "(empty)"
+	if it.Grade.Points != nil {
+		old = it.Grade.Points.String()
+	}
+	text := planreport.Label(it) + ": " + old + " -> " + it.Write.String()
+	if w.UsesEmptyAttempt {
+		text += "; this uses up an attempt in which nothing was handed in"
+	}
+	return text
+}
+
+// MoodleVerification writes how Moodle compares with the results. It does not repeat what [MoodleChanges] has written
+// about listed, which is the zero value if that was not called.
+func MoodleVerification(out io.Writer, r, listed moodlebook.Result, book class.Grades, command GradesCommand) {
+	l := moodleList(out, r, book, command)
+	differences, unmatched := splitByRow(r.Differences)
+	students := textfmt.Plural(r.Count, "student", "students")
+	news := slices.DeleteFunc(slices.Clone(differences), func(d planreport.Difference) bool {
+		return listed.HasDifference(func(old planreport.Difference) bool { return old.Key == d.Key && old.Why == d.Why })
+	})
+	switch {
+	case len(differences) == 0 && !r.HasArrived():
+		l.line("The assignment in Moodle agrees with the final scores for its %s, but not all has arrived.", students)
+	case len(differences) == 0 && r.Accepted != nil:
+		l.line("Moodle agrees with the final scores for its %s, or was accepted.", students)
+	case len(differences) == 0:
+		l.line("Moodle agrees with the final scores for its %s.", students)
+	case len(news) == 0:
+		l.line("Moodle may have a wrong grade for %d of its %s; see above.", len(differences), students)
+	default:
+		l.line("Moodle may have a wrong grade for %d of its %s:", len(differences), students)
+	}
+	l.writeDifferences(news)
+	if listed.Count == 0 {
+		l.writeSettled()
+	}
+	l.writeChoice(news)
+	isListed := func(note moodlebook.Note) bool {
+		return slices.ContainsFunc(listed.Unsent, func(old moodlebook.Note) bool { return old.Kind == note.Kind })
+	}
+	l.writeNotes(slices.DeleteFunc(slices.Clone(r.Unsent), isListed))
+	l.writeNotes(r.Arrival)
+	for _, d := range unmatched {
+		l.line("%s has %s in the results, but Moodle does not list that student for you.", d.Student, d.Score)
+	}
+	l.adviseSending(r, news, listed)
+	writeOpenEntries(out, book)
+}
+
+// adviseSending offers the command for the grades and pages that can still be sent.
+func (l differenceList) adviseSending(r moodlebook.Result, news []planreport.Difference, listed moodlebook.Result) {
+	hasGroup := slices.ContainsFunc(listed.Unsent, func(n moodlebook.Note) bool { return n.Kind == moodlebook.GroupWouldReopen })
+	switch {
+	case slices.ContainsFunc(news, func(d planreport.Difference) bool { return d.CanWrite }) && !hasGroup:
+		l.offer("To send the scores", Write)
+	case r.Writes != nil:
+		l.offer(textfmt.Plural(len(r.Writes), "page is", "pages are")+" not sent yet. To send them", Write)
+	}
+}
+
+func (l differenceList) writeNotes(notes []moodlebook.Note) {
+	for _, note := range notes {
+		l.line("%s: %d", noteTitle(note.Kind), len(note.Students))
+		shown := note.Students
+		if !note.Kind.IsProblem() && note.Kind != moodlebook.Penalized {
+			shown = []string{textfmt.FirstFew(shown, maxNamedStudents)}
+		}
+		for _, student := range shown {
+			l.line("  %s", student)
+		}
+	}
+}
+
+func noteTitle(kind moodlebook.NoteKind) string {
+	return map[moodlebook.NoteKind]string{
+		moodlebook.NoFeedbackFiles: "no page, because the feedback type \"Feedback files\" is off in the assignment",
+		moodlebook.PageAfterReveal: "no page yet, because students could read it at once; send again after you have " +
+			"revealed their identities",
+		moodlebook.PageAfterRelease: "no page yet, because it could replace a colleague's file that the marking " +
+			"workflow hides; send again after the release",
+		moodlebook.PageWouldReopen: "no new page, because saving it would open the student's next attempt",
+		moodlebook.PageRefused:     "no page, because a file could not be transferred",
+		moodlebook.GroupWouldReopen: "groups that get no grade, because their members cannot be written together, " +
+			"and the first would open the next attempt; settle the other members, or grade them in Moodle",
+		moodlebook.ChangedMeanwhile: "not written, because something has changed in Moodle while this command ran",
+		moodlebook.NotSaved:         "not saved by Moodle",
+		moodlebook.Frozen: "not saved by Moodle, which from release 5.3 keeps a grade that is released or ready for " +
+			"that; set the workflow back to \"In marking\", and send again",
+		moodlebook.Stranded: "grades that will not reach the gradebook, because Moodle has reopened the attempt " +
+			"while it kept them back; release or reveal them, and send again",
+		moodlebook.LockedAtScore:    "locked or overridden in the gradebook, which has the final score; nothing is sent",
+		moodlebook.Unrevealed:       "grades that reach the gradebook once you reveal the students' identities",
+		moodlebook.Unreleased:       "grades that remain to be released in the marking workflow",
+		moodlebook.Penalized:        "grades that Moodle's late penalty has lowered",
+		moodlebook.GradebookDiffers: "grades that the gradebook does not have; look at its item for the assignment",
+		moodlebook.Hidden:           "grades that the gradebook hides from the students",
+	}[kind]
+}

@@ -1,0 +1,167 @@
+package gradescmd
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/urfave/cli/v2"
+
+	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/console"
+	"isrgrade/cmd/isrgrade/internal/display"
+	"isrgrade/cmd/isrgrade/internal/exit"
+	"isrgrade/cmd/isrgrade/internal/moodlelogin"
+	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/grader/class"
+	"isrgrade/grader/class/gradeplan"
+	"isrgrade/grader/class/moodlebook"
+	"isrgrade/internal/suggest"
+	"isrgrade/internal/textfmt"
+)
+
+// A moodleJob is one run of "grades send", or of "grades verify" without a sheet.
+type moodleJob struct {
+	c   *console.Console
+	ctx *cli.Context
+
+	book    class.Grades
+	moodle  *moodlebook.Book
+	choices gradeplan.Choices
+}
+
+func send(c *console.Console, ctx *cli.Context) error {
+	if ctx.String("results") == "" || ctx.NArg() > 0 {
+		return usage.Errorf("give the output folder, as in: %s", suggest.Example("grades send --results graded"))
+	}
+	book, err := readResults(ctx.String("results"))
+	if err != nil {
+		return err
+	}
+	j, err := newMoodleJob(c, ctx, book)
+	if err != nil {
+		return err
+	}
+	planned, err := j.plan()
+	if err != nil {
+		return err
+	}
+	if err := c.Print(func(out io.Writer) { display.MoodleChanges(out, planned, j.book, j.command) }); err != nil {
+		return err
+	}
+	if planned.Writes != nil && !j.confirm() {
+		return errors.Join(j.remember(planned), exit.ErrNotPassed)
+	}
+	if err := j.write(planned); err != nil {
+		return err
+	}
+	j.choices.Verify, j.choices.Replace = true, nil
+	return j.verify(planned)
+}
+
+func verifyMoodle(c *console.Console, ctx *cli.Context, book class.Grades) error {
+	if ctx.IsSet("column") {
+		return usage.Errorf("--column is for a sheet; give that as --sheet, or omit --column to read Moodle")
+	}
+	j, err := newMoodleJob(c, ctx, book)
+	if err != nil {
+		return err
+	}
+	return j.verify(moodlebook.Result{})
+}
+
+// newMoodleJob logs in, and reads the grades.
+func newMoodleJob(c *console.Console, ctx *cli.Context, book class.Grades) (*moodleJob, error) {
+	if book.MoodleAddress() == "" {
+		const text = "the results in %s do not come from Moodle's web service. For a sheet, use grades fill. " +
+			"For Moodle, run isrgrade init --moodle ADDRESS, and then batch without a folder of submissions"
+		return nil, usage.Errorf(text, textfmt.Visible(ctx.String("results")))
+	}
+	j := &moodleJob{c: c, ctx: ctx, book: book, choices: choices(ctx)}
+	if !ctx.IsSet("scale") {
+		j.choices.Scale = book.LastFlags().Scale
+	}
+	session, err := moodlelogin.Open(ctx.Context, c, moodlelogin.Target{Address: book.MoodleAddress(), Source: book.Folder()})
+	if err != nil {
+		return nil, err
+	}
+	j.moodle, err = book.ReadMoodle(ctx.Context, session.Client, config.FindTrack)
+	return j, exit.ClassError(moodlelogin.Explain(err))
+}
+
+func (j *moodleJob) plan() (moodlebook.Result, error) {
+	planned, err := j.moodle.Plan(j.book.Class(), j.book.GradeHistory(), j.choices)
+	return planned, exit.ClassError(err)
+}
+
+// confirm reports whether the user wants the changes to be sent.
+func (j *moodleJob) confirm() bool {
+	if j.ctx.Bool("yes") {
+		return true
+	}
+	if !j.c.ReadsTerminal() {
+		fmt.Fprintln(j.c.Stderr, "Nothing is sent. Without a terminal, add --yes to send these changes.")
+		return false
+	}
+	answer, _ := j.c.Ask(j.ctx.Context, "Send this to Moodle? [y/N] ") // No answer means no.
+	if slices.Contains([]string{"y", "yes"}, strings.ToLower(strings.TrimSpace(answer))) {
+		return true
+	}
+	fmt.Fprintln(j.c.Stderr, "Nothing is sent.")
+	return false
+}
+
+func (j *moodleJob) write(planned moodlebook.Result) error {
+	defer j.c.DelayExit()() // An interrupt must not end the process between a write and its record.
+	bar := display.NewBatchProgress(j.c.Stderr)
+	sent, err := j.moodle.Send(j.ctx.Context, planned, bar.Sent)
+	bar.Finish()
+	count := textfmt.Plural(sent.Grades, "grade", "grades") + " and " + textfmt.Plural(sent.Pages, "page", "pages")
+	if err != nil {
+		return fmt.Errorf("%w; %s are known to have arrived; run the same command to finish", moodlelogin.Explain(err), count)
+	}
+	if planned.Writes == nil {
+		return nil
+	}
+	return j.c.Print(func(out io.Writer) { fmt.Fprintf(out, "Sent %s.\n", count) })
+}
+
+// verify compares what was last read with the results. The argument listed is the plan that send has printed.
+func (j *moodleJob) verify(listed moodlebook.Result) error {
+	verified, err := j.plan()
+	if err != nil {
+		return err
+	}
+	if err := j.remember(verified); err != nil {
+		return err
+	}
+	err = j.c.Print(func(out io.Writer) { display.MoodleVerification(out, verified, listed, j.book, j.command) })
+	if err == nil && !verified.HasArrived() {
+		return exit.ErrNotPassed
+	}
+	return err
+}
+
+func (j *moodleJob) remember(r moodlebook.Result) error {
+	defer j.c.DelayExit()()
+	err := j.book.RememberMoodle(j.moodle, r, j.choices, config.FindTrack)
+	display.EditedCSV(j.c.Stderr, j.book.EditedCSV)
+	if err != nil {
+		return exit.ClassError(fmt.Errorf("the output folder cannot record the grades, so run the command again: %w", err))
+	}
+	return nil
+}
+
+// command is the [display.GradesCommand] of the job.
+func (j *moodleJob) command(step display.Step, flags ...string) string {
+	name := "verify"
+	if step == display.Write {
+		name = "send"
+	}
+	if step == display.Write && j.choices.ZeroMissing {
+		flags = append(flags, "--zero-missing")
+	}
+	return suggest.Command("grades %s --results %s %s", name, j.ctx.String("results"), flags)
+}

@@ -1,0 +1,358 @@
+package class
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/gradeplan"
+	"isrgrade/grader/class/moodlebook"
+	"isrgrade/grader/result"
+	"isrgrade/internal/testing/fakemoodle"
+)
+
+const saveForm = "mod_assign_submit_grading_form"
+
+// trySend does what "grades send --yes" does, and returns the plan and its verification.
+func (c mirroredClass) trySend(ctx context.Context, how gradeplan.Choices) (planned, verified moodlebook.Result, err error) {
+	c.source.Client.Backoff = time.Millisecond
+	book, err := ReadGrades(c.plan.Out)
+	if err != nil {
+		c.t.Fatal(err)
+	}
+	live, err := book.ReadMoodle(ctx, c.source.Client, findTrack)
+	if err != nil {
+		return planned, verified, err
+	}
+	if planned, err = live.Plan(book.Class(), book.GradeHistory(), how); err != nil {
+		return planned, verified, err
+	}
+	if _, err := live.Send(ctx, planned, func(int, int) {}); err != nil {
+		return planned, verified, err
+	}
+	how.Verify, how.Replace = true, nil
+	verified, err = live.Plan(book.Class(), book.GradeHistory(), how)
+	return planned, verified, errors.Join(err, book.RememberMoodle(live, verified, how, findTrack))
+}
+
+// send gives zeros too, and checks whether all has arrived. It returns the kinds of the notes.
+func (c mirroredClass) send(hasArrived bool, replace ...string) (kinds []moodlebook.NoteKind) {
+	c.t.Helper()
+	planned, verified, err := c.trySend(c.t.Context(), gradeplan.Choices{ZeroMissing: true, Replace: replace})
+	if err != nil || verified.HasArrived() != hasArrived {
+		c.t.Fatalf("error %v; want all to have arrived: %t\n%+v\n%+v\n%+v",
+			err, hasArrived, verified.Differences, verified.Unsent, verified.Arrival)
+	}
+	for _, note := range slices.Concat(planned.Unsent, verified.Unsent, verified.Arrival) {
+		kinds = append(kinds, note.Kind)
+	}
+	return kinds
+}
+
+// newGradedClass has the students Ada and Ben, who are in one group. Ada has handed in a right program, a day late.
+func newGradedClass(t *testing.T, settings fakemoodle.Settings) (c mirroredClass, ada, ben int) {
+	t.Parallel()
+	settings.Due = time.Now().Add(-24 * time.Hour)
+	c = newMirroredClass(t, settings)
+	c.plan.Grading.Options.ScoreOnly = true
+	ada = c.site.Enroll(fakemoodle.Student{First: "Ada", Group: "Red"})
+	ben = c.site.Enroll(fakemoodle.Student{First: "Ben", Group: "Red"})
+	c.handIn(ada, "first")
+	c.mustBatch()
+	return c, ada, ben
+}
+
+func (c mirroredClass) mustBatch() {
+	c.t.Helper()
+	if _, err := c.tryBatch(); err != nil {
+		c.t.Fatal(err)
+	}
+}
+
+// decideOnFirst adjusts the first result.
+func (c mirroredClass) decideOnFirst(adjustment decision.Adjustment) {
+	c.t.Helper()
+	request := Request{IDs: slices.Sorted(maps.Keys(c.results()))[:1], Adjustment: adjustment}
+	if _, _, err := RecordDecision(c.plan.Out, request, c.plan.Tracks); err != nil {
+		c.t.Fatal(err)
+	}
+}
+
+func points(whole int) decision.Adjustment {
+	return decision.Adjustment{Points: new(result.Points(100 * whole))}
+}
+
+// want checks the assignment's grade, the gradebook's, the newest attempt and the names of the feedback files.
+func (c mirroredClass) want(user int, want string) {
+	c.t.Helper()
+	r := c.site.Record(user)
+	if got := fmt.Sprintf("%s/%s %d %v", r.Grade, r.Gradebook, r.Attempt, slices.Sorted(maps.Keys(r.Files))); got != want {
+		c.t.Errorf("user %d has %s; want %s", user, got, want)
+	}
+}
+
+func (c mirroredClass) wantNote(kinds []moodlebook.NoteKind, want moodlebook.NoteKind) {
+	c.t.Helper()
+	if !slices.Contains(kinds, want) {
+		c.t.Errorf("the notes are of the kinds %v; want %d among them", kinds, want)
+	}
+}
+
+// once returns a hook that acts on the first request for a function.
+func once(function string, act func() fakemoodle.Action) fakemoodle.Hook {
+	isDone := false
+	return func(request fakemoodle.Request) fakemoodle.Action {
+		if isDone || !request.Is(function) {
+			return fakemoodle.Proceed
+		}
+		isDone = true
+		return act()
+	}
+}
+
+func TestAPageGoesBesideAColleaguesFeedbackAndAgainOnlyIfItHasChanged(t *testing.T) {
+	c, ada, ben := newGradedClass(t, fakemoodle.Settings{})
+	c.site.TypeComment(ada, "<p>Well done.</p>")
+	c.site.AddFeedbackFile(ada, "feedback.html", "the colleague's")
+	c.send(true)
+	c.want(ada, "100/100 0 [feedback.html isrgrade-feedback.html]")
+	c.want(ben, "0/0 0 []")
+	if sent := c.site.Record(ben).Notifications; sent != 1 {
+		t.Errorf("Ben got %d notifications; want 1", sent)
+	}
+
+	c.plan.Regrade = true
+	c.mustBatch()
+	c.site.ClearRequests()
+	c.send(true)
+	if writes := c.site.Count(saveForm); writes != 0 {
+		t.Errorf("new measurements cause %d writes", writes)
+	}
+
+	c.decideOnFirst(decision.Adjustment{Points: points(100).Points, Note: "looked at twice"})
+	c.send(true)
+	seen := c.site.Seen(ada)
+	isKept := seen.Comment == "<p>Well done.</p>" && seen.Files["feedback.html"] == "the colleague's"
+	if !isKept || len(seen.Files) != 2 || !strings.Contains(seen.Files["isrgrade-feedback.html"], "looked at twice") {
+		t.Errorf("Ada sees the comment %q and the files %q", seen.Comment, slices.Sorted(maps.Keys(seen.Files)))
+	}
+}
+
+func TestWhatHappensJustBeforeAWriteStopsIt(t *testing.T) {
+	for name, test := range map[string]struct {
+		act  func(c mirroredClass, ada int)
+		want string
+	}{
+		"a colleague types a grade": {func(c mirroredClass, ada int) { c.site.TypeGrade(ada, "55") }, "55/55 0 []"},
+		"she adds a file":           {func(c mirroredClass, ada int) { c.site.AddFeedbackFile(ada, "a.txt", "a") }, "/ 0 [a.txt]"},
+		"she overrides the grade":   {func(c mirroredClass, ada int) { c.site.Override(ada, "55") }, "/55 0 []"},
+		"the student hands in":      {func(c mirroredClass, ada int) { c.handIn(ada, "second") }, "/ 0 []"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c, ada, _ := newGradedClass(t, fakemoodle.Settings{})
+			c.site.After(once(fakemoodle.Upload, func() fakemoodle.Action {
+				test.act(c, ada)
+				return fakemoodle.Proceed
+			}))
+			c.wantNote(c.send(false), moodlebook.ChangedMeanwhile)
+			c.want(ada, test.want)
+		})
+	}
+}
+
+func TestAnExtensionJustBeforeAZeroStopsIt(t *testing.T) {
+	c, _, ben := newGradedClass(t, fakemoodle.Settings{})
+	c.site.After(once(saveForm, func() fakemoodle.Action {
+		c.site.ChangeStudent(ben, func(s *fakemoodle.Student) { s.Due = time.Now().Add(time.Hour) })
+		return fakemoodle.Proceed
+	}))
+	c.send(false)
+	c.send(true)
+	c.want(ben, "/ 0 []")
+}
+
+func TestAGradeThatReopensBetweenTwoReadsIsLeft(t *testing.T) {
+	c, ada, _ := newGradedClass(t, fakemoodle.Settings{Attempts: 3})
+	c.site.After(once(fakemoodle.Upload, func() fakemoodle.Action {
+		c.site.Before(once("mod_assign_get_grades", func() fakemoodle.Action {
+			c.site.TypeGrade(ada, "55")
+			return fakemoodle.Proceed
+		}))
+		return fakemoodle.Proceed
+	}))
+	c.send(false)
+	c.want(ada, "55/55 1 []")
+}
+
+func TestADueDateThatCannotBeReadGivesNoZero(t *testing.T) {
+	c, _, ben := newGradedClass(t, fakemoodle.Settings{})
+	c.site.Change(func(s *fakemoodle.Settings) { s.StatusFilter = true })
+	c.site.HandIn(ben, fakemoodle.Work{}) // He has submitted without a file, so the filter hides him.
+	_, verified, err := c.trySend(t.Context(), gradeplan.Choices{ZeroMissing: true})
+	if said := fmt.Sprint(verified.Record.Entries); err != nil || !strings.Contains(said, "due date cannot be read") {
+		t.Errorf("the entries are %s, and the error is %v", said, err)
+	}
+	c.want(ben, "/ 0 []")
+}
+
+func TestALostWriteUsesOneAttempt(t *testing.T) {
+	for name, lose := range map[string]func(*fakemoodle.Site, context.CancelFunc){
+		"the request is lost": func(site *fakemoodle.Site, _ context.CancelFunc) {
+			site.Before(once(saveForm, func() fakemoodle.Action { return fakemoodle.Drop }))
+		},
+		"the reply is lost": func(site *fakemoodle.Site, _ context.CancelFunc) {
+			site.After(once(saveForm, func() fakemoodle.Action { return fakemoodle.Drop }))
+		},
+		"the upload is lost": func(site *fakemoodle.Site, _ context.CancelFunc) {
+			site.After(once(fakemoodle.Upload, func() fakemoodle.Action { return fakemoodle.Drop }))
+		},
+		"the command is killed": func(site *fakemoodle.Site, kill context.CancelFunc) {
+			site.After(once(saveForm, func() fakemoodle.Action {
+				kill()
+				return fakemoodle.Drop
+			}))
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c, ada, _ := newGradedClass(t, fakemoodle.Settings{Attempts: 5})
+			ctx, kill := context.WithCancel(t.Context())
+			defer kill()
+			lose(c.site, kill)
+			if _, _, err := c.trySend(ctx, gradeplan.Choices{}); (err != nil) != (ctx.Err() != nil) {
+				t.Errorf("the first command ends with %v", err)
+			}
+			c.send(true)
+			c.want(ada, "100/100 1 [feedback.html]")
+			// The grade is known to be ours, so a correction replaces it.
+			c.decideOnFirst(points(90))
+			c.send(true)
+			c.want(ada, "90/90 2 [feedback.html]")
+		})
+	}
+}
+
+func TestAPageAloneOpensNoAttempt(t *testing.T) {
+	c, ada, _ := newGradedClass(t, fakemoodle.Settings{Attempts: 5, Reopen: "manual"})
+	c.send(true)
+	c.site.Change(func(s *fakemoodle.Settings) { s.Reopen = "automatic" })
+	c.decideOnFirst(decision.Adjustment{Points: points(100).Points, Note: "looked at twice"})
+	c.wantNote(c.send(true), moodlebook.PageWouldReopen)
+	c.want(ada, "100/100 0 [feedback.html]")
+}
+
+func TestHowAGroupIsWritten(t *testing.T) {
+	const both, onlyAda = "100/100 0 [feedback.html]", "55/55 0 []"
+	for _, test := range []struct {
+		name       string
+		attempts   int
+		toBen      func(site *fakemoodle.Site, ben int)
+		writes     int
+		ada, ben   string
+		hasArrived bool
+	}{
+		{"all get the same", 1, func(*fakemoodle.Site, int) {}, 1, both, both, true},
+		{"a grade must be left", 1, func(s *fakemoodle.Site, ben int) { s.TypeGrade(ben, "55") }, 1, both, onlyAda, false},
+		{"a comment must be left", 1, func(s *fakemoodle.Site, ben int) { s.TypeComment(ben, "Ben") }, 2, both, both, true},
+		{
+			"all get the same, which reopens", 3, func(*fakemoodle.Site, int) {}, 1,
+			"100/100 1 [feedback.html]", "100/100 1 [feedback.html]", true,
+		},
+		{"the first would reopen", 3, func(s *fakemoodle.Site, ben int) { s.Override(ben, "55") }, 0, "/ 0 []", "/55 0 []", false},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			c, ada, ben := newGradedClass(t, fakemoodle.Settings{Teams: true, Attempts: test.attempts})
+			test.toBen(c.site, ben)
+			comment := c.site.Record(ben).Comment
+			c.send(test.hasArrived)
+			c.want(ada, test.ada)
+			c.want(ben, test.ben)
+			if writes := c.site.Count(saveForm); writes != test.writes || c.site.Record(ben).Comment != comment {
+				t.Errorf("%d writes, want %d; Ben's comment is %q", writes, test.writes, c.site.Record(ben).Comment)
+			}
+		})
+	}
+}
+
+func TestBlindMarkingGetsNoPageUntilItIsRevealed(t *testing.T) {
+	c, ada, _ := newGradedClass(t, fakemoodle.Settings{Blind: true, NoNotifications: true})
+	c.wantNote(c.send(true), moodlebook.Unrevealed)
+	c.want(ada, "100/ 0 []")
+	c.site.Reveal()
+	c.send(true)
+	c.want(ada, "100/100 0 [feedback.html]")
+	if sent := c.site.Record(ada).Notifications; sent != 0 {
+		t.Errorf("Ada got %d notifications, although they are off", sent)
+	}
+}
+
+func TestAMarkingWorkflowKeepsItsStateAndItsUnseenFiles(t *testing.T) {
+	c, ada, _ := newGradedClass(t, fakemoodle.Settings{Workflow: true, LocksReleased: true})
+	c.wantNote(c.send(true), moodlebook.Unreleased)
+	c.want(ada, "100/ 0 [feedback.html]")
+	c.site.Advance(time.Minute)
+	c.site.AddFeedbackFile(ada, "notes.txt", "a")
+	c.site.SetWorkflowState(ada, "inreview")
+	c.decideOnFirst(points(90))
+	c.wantNote(c.send(true), moodlebook.PageAfterRelease)
+	c.want(ada, "90/ 0 [feedback.html notes.txt]")
+	if r := c.site.Record(ada); r.Workflow != "inreview" {
+		t.Errorf("the state has become %q", r.Workflow)
+	}
+
+	c.site.SetWorkflowState(ada, "released")
+	c.send(true)
+	page := c.site.Seen(ada).Files["feedback.html"]
+	c.decideOnFirst(points(80))
+	c.wantNote(c.send(false), moodlebook.Frozen)
+	c.want(ada, "90/90 0 [feedback.html notes.txt]")
+	if !strings.Contains(page, "<strong>90</strong>") || c.site.Seen(ada).Files["feedback.html"] != page {
+		t.Error("the page does not show the grade that Moodle has")
+	}
+}
+
+func TestWhatTheGradebookDoesWithAGrade(t *testing.T) {
+	for _, test := range []struct {
+		name       string
+		settings   fakemoodle.Settings
+		isLocked   bool
+		want       moodlebook.NoteKind
+		hasArrived bool
+	}{
+		{"a late penalty", fakemoodle.Settings{LatePenalty: 10}, false, moodlebook.Penalized, true},
+		{"hidden grades", fakemoodle.Settings{HiddenGrades: true}, false, moodlebook.Hidden, true},
+		{"no feedback files", fakemoodle.Settings{NoFeedbackFiles: true}, false, moodlebook.NoFeedbackFiles, true},
+		{"a workflow that reopens", fakemoodle.Settings{Workflow: true, Attempts: 3}, false, moodlebook.Stranded, false},
+		{"a lock on the score", fakemoodle.Settings{}, true, moodlebook.LockedAtScore, true},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			c, ada, _ := newGradedClass(t, test.settings)
+			if test.isLocked {
+				c.site.TypeGrade(ada, "100")
+				c.site.Lock(ada, true)
+			}
+			c.wantNote(c.send(test.hasArrived), test.want)
+		})
+	}
+}
+
+func TestOneChangeInALargeClassTakesFewRequests(t *testing.T) {
+	c, ada, _ := newGradedClass(t, fakemoodle.Settings{Attempts: 3})
+	for i := range 498 {
+		c.site.Enroll(fakemoodle.Student{First: fmt.Sprint("S", i)})
+	}
+	c.site.ClearRequests()
+	if _, _, err := c.trySend(t.Context(), gradeplan.Choices{}); err != nil {
+		t.Fatal(err)
+	}
+	c.want(ada, "100/100 1 [feedback.html]")
+	// The command makes one more, to test the token.
+	if requests := 1 + len(c.site.Requests()); requests >= 30 {
+		t.Errorf("%d requests; want fewer than 30", requests)
+	}
+}
