@@ -23,7 +23,7 @@ type guideReader struct {
 	course          *exampleCourse    // nil if the page uses no platform
 	moodle          *fakemoodle.Site  // stands for documentedMoodle; nil if the page uses no web service
 	atHeading       map[string]func() // what happens in the class before a section
-	nextVerifyFails bool              // the page shows a difference, so verify must exit with 1
+	nextVerifyFails bool              // the page shows a difference, so verify or send must exit with 1
 	commands        int               // how many commands of console blocks were run
 }
 
@@ -83,7 +83,7 @@ func (r *guideReader) run(t *testing.T, command string) string {
 		r.course.exchangeFiles(t, r.dir, command)
 	}
 	verifies := strings.Contains(command, " verify ")
-	if verifies && r.nextVerifyFails {
+	if (verifies || strings.Contains(command, " send ")) && r.nextVerifyFails {
 		r.nextVerifyFails = false
 		return r.shell(t, command+"; test $? = 1")
 	}

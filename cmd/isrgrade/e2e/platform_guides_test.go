@@ -56,6 +56,7 @@ func TestIntegrationDocumentsShowATermOnMoodle(t *testing.T) {
 	reader.atHeading = map[string]func(){
 		"Grade again": func() {
 			site.TypeGrade(users[0], "19")
+			reader.nextVerifyFails = true
 			site.HandIn(users[1], fakemoodle.Work{Files: fakemoodle.Files{"leader.c": right}})
 		},
 		"Without the web service": func() {

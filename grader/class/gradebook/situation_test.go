@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"crypto/sha256"
 	"fmt"
-	"strings"
 	"testing"
 
 	"isrgrade/grader/class/assessment"
@@ -27,31 +26,26 @@ const (
 // cell is empty. Her only submission has 80 points.
 type situation struct {
 	// These fields are the command and its flags. The flags --accept and --replace name Ann.
-	verify, accept, replace, keep, zeroMissing bool
+	verify, accept, replace, zeroMissing bool
 
 	// These fields are the sheet and what it says in its first row, which is Ann's.
-	sheet, cell                                 string
-	status, modified, extension, ownDueDate     string
-	handedIn, locked, lateInSheet, hasGradeDate bool
-	testStudent, nameless                       bool
-	reopened                                    bool // A new attempt was opened on Friday.
+	sheet, cell                             string
+	status, modified, extension, ownDueDate string
+	handedIn, locked, hasGradeDate          bool
+	nameless                                bool
+	reopened                                bool // A new attempt was opened on Friday.
 
 	// These fields are what batch has found out about Ann.
-	result                                         *assessment.Assessment  // If set, it replaces her 80 points.
-	others, ungradedOthers                         []assessment.Assessment // These are her further submissions.
-	members                                        []string
-	absent, gone, typedText, ungraded, graderFails bool
-	pointsSet, noPath, late, held                  bool
-	deducted                                       bool // Her program had earned 90 points.
+	result                            *assessment.Assessment  // If set, it replaces her 80 points.
+	others                            []assessment.Assessment // These are her further submissions.
+	members                           []string
+	absent, gone, typedText, ungraded bool
+	pointsSet, noPath, held           bool
 
 	// These fields are what the output folder remembers of earlier sheets.
 	base        []string // The grade that was last written comes first, and then the one that it replaced.
-	writtenInto string   // This is the date of the attempt into which base[0] was written.
 	typedBefore string   // An earlier sheet had this typed grade.
 	readBefore  []string // These are the texts of the earlier sheets, the oldest first.
-
-	accepted, lastAccepted                       *uploaded.Acceptance
-	wasFilled, wasReopened, repeated, newerFiles bool
 }
 
 // run fills or verifies a newly read sheet.
@@ -79,15 +73,12 @@ func (s situation) editRow(ann *gradesheet.Student) {
 	ann.Row.Cells[2].Text = s.cell
 	ann.Status = cmp.Or(s.status, ann.Status)
 	ann.Modified, ann.Extension, ann.OwnDueDate = s.modified, s.extension, s.ownDueDate
-	ann.Locked, ann.HasGradeDate, ann.IsTest = s.locked, s.hasGradeDate, s.testStudent
+	ann.Locked, ann.HasGradeDate = s.locked, s.hasGradeDate
 	if s.handedIn {
 		ann.HandedIn, ann.NoSubmission = true, false
 	}
 	if s.reopened {
 		ann.Reopened, ann.Modified = true, friday
-	}
-	if s.lateInSheet {
-		ann.Late = "late"
 	}
 	if s.nameless {
 		ann.Name = ""
@@ -103,25 +94,15 @@ func (s situation) results() []assessment.Assessment {
 		r = *s.result
 	}
 	r.PointsSet, r.Members = s.pointsSet, s.members
-	if s.graderFails {
-		r.Verdict = result.JudgeError
-	}
 	if s.noPath {
 		r.Program = ""
-	}
-	if s.deducted {
-		r.Result.Score, r.FinalScore = 9000, new(r.Score())
-	}
-	if s.late {
-		r.Late = "late"
 	}
 	return append([]assessment.Assessment{r}, s.others...)
 }
 
 func (s situation) options() Options {
 	o := Options{
-		Column: "Grade", Keep: s.keep, ZeroMissing: s.zeroMissing, WasWritten: s.wasFilled,
-		Ungraded: studentsOf(s.ungradedOthers...),
+		Column: "Grade", ZeroMissing: s.zeroMissing,
 	}
 	if s.held {
 		hold := attention.Hold{{Problem: "handed in again", WhyHeld: "handed in again"}}
@@ -149,17 +130,9 @@ func (s situation) options() Options {
 
 func (s situation) knownRow(keys []string) uploaded.Row {
 	var known uploaded.Row
-	known.Cell = uploaded.Cell{IsRepeated: s.repeated, Accepted: s.accepted, LastAccepted: s.lastAccepted}
 	known.Keys = keys
-	known.Submission = uploaded.SubmissionState{IsReopened: s.wasReopened, IsNewer: s.newerFiles}
 	for _, cell := range s.base {
-		points, isForeign := strings.CutPrefix(cell, "foreign ")
-		grade := gradeOf(points)
-		grade.IsExternal = isForeign
-		known.Base = append(known.Base, grade)
-	}
-	if s.writtenInto != "" {
-		known.Base[0].Attempt = s.writtenInto
+		known.Base = append(known.Base, gradeOf(cell))
 	}
 	if s.typedBefore != "" {
 		known.Manual = new(gradeOf(s.typedBefore))
@@ -168,11 +141,6 @@ func (s situation) knownRow(keys []string) uploaded.Row {
 }
 
 func gradeOf(cell string) uploaded.Grade { return new(column).grade(cell) }
-
-// acceptance returns the record that a cell was accepted while Ann had the given scores.
-func acceptance(cell string, scores ...result.Points) *uploaded.Acceptance {
-	return &uploaded.Acceptance{Cell: gradeOf(cell), Scores: scores}
-}
 
 // byEmail returns a further submission of Ann's, which is filed under her address.
 func byEmail(score result.Points) []assessment.Assessment {

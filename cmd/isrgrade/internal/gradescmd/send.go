@@ -120,7 +120,8 @@ func (j *moodleJob) write(planned moodlebook.Result) error {
 	bar.Finish()
 	count := textfmt.Plural(sent.Grades, "grade", "grades") + " and " + textfmt.Plural(sent.Pages, "page", "pages")
 	if err != nil {
-		return fmt.Errorf("%w; %s are known to have arrived; run the same command to finish", moodlelogin.Explain(err), count)
+		const text = "stopped after %s, so run the same command to finish: %w"
+		return fmt.Errorf(text, count, moodlelogin.Explain(err))
 	}
 	if planned.Writes == nil {
 		return nil

@@ -1,4 +1,4 @@
-package gradebook
+package gradeplan_test
 
 import (
 	"slices"
@@ -8,11 +8,8 @@ import (
 	"isrgrade/grader/class/planreport"
 )
 
-func first(f Result) planreport.Difference {
-	if all := slices.Concat(f.Differences, f.Accepted); len(all) > 0 {
-		return all[0]
-	}
-	return planreport.Difference{}
+func first(r planreport.Report) planreport.Difference {
+	return append(slices.Concat(r.Differences, r.Accepted), planreport.Difference{})[0]
 }
 
 func TestWhenADifferenceOffersToSetPoints(t *testing.T) {
@@ -68,13 +65,13 @@ func TestWhenVerifySaysThatAnUploadDidNotArrive(t *testing.T) {
 		given situation
 		want  bool
 	}{
-		{"Moodle has the old grade", situation{sheet: inMoodle, cell: "70", base: []string{"80", "70"}}, true},
+		{"Moodle has the old grade", situation{showsWork: true, cell: "70", base: []string{"80", "70"}}, true},
 		{"a platform other than Moodle has the old grade", situation{cell: "70", base: []string{"80", "70"}}, false},
 		{
 			"the score has changed since the upload",
-			situation{sheet: inMoodle, cell: "70", base: []string{"75", "70"}}, false,
+			situation{showsWork: true, cell: "70", base: []string{"75", "70"}}, false,
 		},
-		{"the cell is empty", situation{sheet: inMoodle, base: []string{"80", "70"}}, false},
+		{"the cell is empty", situation{showsWork: true, base: []string{"80", "70"}}, false},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			test.given.verify = true
@@ -97,7 +94,7 @@ func TestWhenADifferenceSuggestsADoubleLatePenalty(t *testing.T) {
 		},
 		{
 			"only the sheet says that the work is late",
-			situation{sheet: inMoodle, lateInSheet: true, deducted: true, cell: "70", base: []string{"80"}}, true,
+			situation{showsWork: true, lateOnPlatform: true, deducted: true, cell: "70", base: []string{"80"}}, true,
 		},
 		{"a lowered grade is accepted", situation{late: true, deducted: true, cell: "70", accept: true}, true},
 		{"an old grade", situation{late: true, deducted: true, cell: "70", base: []string{"70"}, verify: true}, false},
@@ -112,7 +109,7 @@ func TestWhenADifferenceSuggestsADoubleLatePenalty(t *testing.T) {
 		{
 			"Moodle has only rounded the score down",
 			situation{
-				sheet: strings.Replace(inMoodle, "100.00", "100", 1), result: new(fromMoodle("Ann Ash", "5", 8040)),
+				showsWork: true, step: 100, score: 8040,
 				late: true, deducted: true, cell: "80", locked: true, accept: true,
 			}, false,
 		},
@@ -131,38 +128,15 @@ func TestWhenADifferenceSuggestsADoubleLatePenalty(t *testing.T) {
 	}
 }
 
-func TestWhenAnUploadToMoodleIsACorrection(t *testing.T) {
-	for _, test := range []struct {
-		name  string
-		given situation
-		want  bool
-	}{
-		{"a first grade", situation{}, false},
-		{"a first grade after feedback", situation{hasGradeDate: true}, true},
-		{"fill replaces an old grade", situation{cell: "70", base: []string{"70"}}, true},
-		{"verify asks to replace an old grade", situation{cell: "70", base: []string{"70"}, verify: true}, true},
-		{"verify offers to replace a typed grade", situation{cell: "95", base: []string{"80"}, verify: true}, true},
-		{"fill leaves a typed grade", situation{cell: "95", base: []string{"80"}}, false},
-		{"verify finds the score", situation{cell: "80", verify: true}, false},
-	} {
-		t.Run(test.name, func(t *testing.T) {
-			test.given.sheet = inMoodle
-			if got := test.given.run(t).HasCorrections; got != test.want {
-				t.Errorf("has corrections: got %t, want %t", got, test.want)
-			}
-		})
-	}
-}
-
 func TestWhenAnUploadToMoodleUsesAnAttempt(t *testing.T) {
 	for _, test := range []struct {
 		name  string
 		given situation
 		want  bool
 	}{
-		{"a reopened attempt is filled", situation{sheet: inMoodle, reopened: true}, true},
-		{"a reopened attempt is verified", situation{sheet: inMoodle, reopened: true, verify: true}, false},
-		{"a first attempt is filled", situation{sheet: inMoodle}, false},
+		{"a reopened attempt is filled", situation{showsWork: true, reopened: true}, true},
+		{"a reopened attempt is verified", situation{showsWork: true, reopened: true, verify: true}, false},
+		{"a first attempt is filled", situation{showsWork: true}, false},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			if got := test.given.run(t).UsedAttempts != nil; got != test.want {
@@ -183,7 +157,7 @@ func TestWhenMoodleMayAddItsOwnLatePenalty(t *testing.T) {
 		{"the cell shows the penalty", situation{late: true, deducted: true, cell: "70", base: []string{"80"}}, false},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			test.given.sheet = inMoodle
+			test.given.showsWork = true
 			if got := test.given.run(t).LateDeductions != nil; got != test.want {
 				t.Errorf("lists a late deduction: got %t, want %t", got, test.want)
 			}

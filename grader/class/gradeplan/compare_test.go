@@ -1,4 +1,4 @@
-package gradebook
+package gradeplan_test
 
 import (
 	"slices"
@@ -10,7 +10,7 @@ import (
 )
 
 // remedies returns what the instructor is offered for Ann's cell, or else the list that has her.
-func remedies(f Result) string {
+func remedies(f planreport.Report) string {
 	d := append(f.Differences, planreport.Difference{})[0]
 	var words []string
 	for word, applies := range map[string]bool{
@@ -65,7 +65,7 @@ func TestWhatVerifyOffersForACell(t *testing.T) {
 		},
 		{
 			"a locked grade and a new score",
-			situation{sheet: inMoodle, locked: true, cell: "95", base: []string{"70"}}, "accept",
+			situation{showsWork: true, locked: true, cell: "95", base: []string{"70"}}, "accept",
 		},
 		{"a word and a new score", situation{cell: "ill", base: []string{"70"}}, "replace"},
 		{"one upload was undone", situation{cell: "70", base: []string{"80", "70"}}, "fill"},
@@ -178,7 +178,7 @@ func TestWhatFillAndVerifyOfferForASubmission(t *testing.T) {
 		},
 		{
 			"fill wrote 0 for a submission that Moodle lacks too",
-			situation{sheet: inMoodle, gone: true, absent: true, cell: "0", base: []string{"0"}}, "",
+			situation{showsWork: true, gone: true, absent: true, cell: "0", base: []string{"0"}}, "",
 		},
 		{"a typed 0 for a lost submission", situation{gone: true, absent: true, cell: "0"}, ""},
 		{"no grade for a lost submission", situation{gone: true, absent: true, base: []string{""}}, ""},
