@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"sync"
+
+	"isrgrade/runner/source/scan"
 )
 
 // This file finds the blocks and statements of a masked source by matching braces. It knows no grammar, and so can be wrong
@@ -51,6 +53,19 @@ var (
 	// goLiteralPattern matches code such as `[]int` or `map[int]*follower`.
 	goLiteralPattern = lazy(`\][\w.*]+$`)
 )
+
+// macroPattern matches the definition of a function-like macro, such as `#define BIT(i) (1u << (i))`, with its
+// continuation lines.
+var macroPattern = lazy(`(?m)^ *# *define +\w+\((?:[^\n]*\\\r?\n)*[^\n]*`)
+
+// withoutMacros returns code with blanks for its function-like macros. Their parameters are no variables of the code
+// that follows, and a schema cannot copy their statements, because a line break ends a macro.
+func (s Syntax) withoutMacros(code string) string {
+	if s.Literals != scan.C {
+		return code
+	}
+	return macroPattern().ReplaceAllStringFunc(code, func(text string) string { return strings.Repeat(" ", len(text)) })
+}
 
 type blockParser struct {
 	Syntax

@@ -116,7 +116,7 @@ type File struct {
 func (s Syntax) Parse(source string) File {
 	f := File{source: "\n" + source, code: s.mask("\n" + source), syntax: s}
 	whole := &block{isCode: s.Switch == Switch{}}
-	(&blockParser{Syntax: s, code: f.code}).parseBlock(whole)
+	(&blockParser{Syntax: s, code: s.withoutMacros(f.code)}).parseBlock(whole)
 	f.statements = whole.appendStatements(nil)
 	f.findReferences()
 	f.findQuantities()

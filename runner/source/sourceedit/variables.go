@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"isrgrade/runner/source/scan"
 )
 
 // This file replaces a variable or field by another. Types are unknown, so the type of a name is inferred from the way in
@@ -123,13 +125,19 @@ func (f File) namesInScope(s *statement) []string {
 			isFunction := len(other.blocks) > 0 && other.blocks[0].isCode
 			isGlobal := !s.parent.isCode || s.parent.owner == nil
 			isRecord := recordPattern().MatchString(f.ownCode(other)) // its components are in scope only inside it
-			if !isFunction && !isRecord && (isGlobal || other.index < s.index && f.isDeclaration(other)) {
+			switch {
+			case isFunction || isRecord:
+			case isGlobal && f.syntax.Literals == scan.C: // the parameters of a prototype are no variables
+				names = append(names, variablesOf(parametersPattern().ReplaceAllString(f.ownCode(other), "$1"))...)
+			case isGlobal || other.index < s.index && f.isDeclaration(other):
 				names = append(names, variablesOf(f.ownCode(other))...)
 			}
 		}
 	}
 	return names
 }
+
+var parametersPattern = lazy(`(\w)\(BALANCED\)`) // such as the end of `void fetch(int i)`
 
 var fieldPattern = lazy(`(?:\.|->)\w+`) // such as `.leo` or `->leo`
 
