@@ -18,6 +18,9 @@ func TestIntegrationWarningsAndOverflowsAreLocated(t *testing.T) {
 	tier.Integration(t)
 	for _, test := range []struct{ name, tool, says, source string }{
 		{"a.c", "cc", "compiler warning", "int main(int argc, char **argv) {\n  int n = 0;\n  if (n = 1) n++; // HERE\n  return n && n > 3 || n < sizeof n;\n}\n"},
+		// Only an optimized build finds this, and only if it compiles the method.
+		{"a.cpp", "c++", "compiler warning", "#include <vector>\nstruct A { int a[2]; int f() {\n" +
+			"  return a[5]; // HERE\n}};\nint main() { std::vector<A> all(1); return all[0].f(); }\n"},
 		{"A.java", "javac", "compiler warning", "class A { public static void main(String[] a) {\n  java.util.List raw = null;\n  if (a.length > 0); // HERE\n}}\n"},
 		{"a.go", "go", "self-assignment", "package main\n\nfunc main() {\n\tn := 1\n\tn = n // HERE\n}\n"},
 		{"a.rs", "rustc", "unused comparison", "use std::fmt;\nfn main() {\n  let unused = (1);\n  1 == 2; // HERE\n}\n"},

@@ -92,6 +92,10 @@ func (s *screening) batches(ctx context.Context) iter.Seq2[[]edit, error] {
 		plan := s.plan()
 		pending := s.editsOf(plan.firstShared, plan.lastShared, s.base, s.targets)
 		for len(pending) > 0 && !s.shared.isOff {
+			// The typical edits that round 0 has left are likelier than those of another shared build.
+			if s.round == 1 && !s.isSettled(pending[0]) && !yield(s.aloneUpTo(sourceedit.RankTypical), nil) {
+				return
+			}
 			// A schema is usually built twice, because the compiler rejects some of its edits.
 			if !s.isSettled(pending[0]) && !s.affords(2*s.syntax.BuildCost) {
 				break
@@ -113,12 +117,21 @@ func (s *screening) batches(ctx context.Context) iter.Seq2[[]edit, error] {
 		if s.shared.isOff {
 			plan.lastAlone = s.round // there are no cheaper edits to try first, so each round takes one rank
 		}
-		baseEdit := cmp.Or(s.base...)
-		edits := s.editsOf(s.shared.nextAlone[baseEdit], plan.lastAlone, s.base, s.targets)
-		s.shared.nextAlone[baseEdit] = plan.lastAlone + 1
-		isSkipped := func(e edit) bool { return s.isShared(e) || !s.affords(max(startCost, s.syntax.BuildCost)) }
-		yield(slices.DeleteFunc(edits, isSkipped), nil)
+		// If builds are slow, a few would use up the time before the other edits of the shared build have run.
+		if s.round == 0 && s.syntax.HasSlowErrors && !s.shared.isOff {
+			return
+		}
+		yield(s.aloneUpTo(plan.lastAlone), nil)
 	}
+}
+
+// aloneUpTo returns the edits up to a rank that need a build of their own, except those that it has returned before.
+func (s *screening) aloneUpTo(rank int) []edit {
+	baseEdit := cmp.Or(s.base...)
+	first := s.shared.nextAlone[baseEdit]
+	s.shared.nextAlone[baseEdit] = max(first, rank+1)
+	isSkipped := func(e edit) bool { return s.isShared(e) || !s.affords(max(startCost, s.syntax.BuildCost)) }
+	return slices.DeleteFunc(s.editsOf(first, rank, s.base, s.targets), isSkipped)
 }
 
 func (s *screening) isShared(e edit) bool { return s.shared.buildWith(s.base, e) != nil }

@@ -56,3 +56,20 @@ func TestABriefSearchSkipsOnlyCostlyLateEdits(t *testing.T) {
 		}
 	}
 }
+
+func TestCXXTriesTheEditsThatAreBuiltBeforeItBuildsOneAlone(t *testing.T) {
+	alone, typical, likely := edit{ID: 1}, edit{ID: 2}, edit{ID: 3}
+	source := &textSource{syntax: sourceedit.CXX()}
+	source.edits = []rankedEdit{{edit: alone}, {edit: typical}, {edit: likely, rank: sourceedit.RankLikely}}
+	source.shared = sharing{alone: map[edit]bool{alone: true}, nextAlone: map[edit]int{}}
+	source.shared.builds = []*sharedBuild{{numbers: map[edit]int{typical: 1, likely: 2}}}
+	var tried []edit
+	for round := range rounds {
+		for batch := range (&screening{textSource: source, round: round}).batches(t.Context()) {
+			tried = append(tried, batch...)
+		}
+	}
+	if want := []edit{typical, likely, alone}; !slices.Equal(tried, want) {
+		t.Errorf("tried %v, want %v", tried, want)
+	}
+}

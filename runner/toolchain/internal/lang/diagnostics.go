@@ -46,6 +46,14 @@ func cDiagnostics(compiler, compile string, edits *sourceedit.Syntax) Diagnostic
 	}
 }
 
+func cxxDiagnostics() Diagnostics {
+	d := cDiagnostics("{cxx}", "{cxx} {standard} -pthread -o {program} {sources}", sourceedit.CXX())
+	// Most of an optimized build goes into the library's templates, whose warnings do not count. With these flags, gcc
+	// compiles only the templates that are inline, and the linker does not miss the others.
+	d.WarningBuild += " -fno-implicit-templates -r"
+	return d
+}
+
 func rustDiagnostics(linker string) Diagnostics {
 	// These builds omit -O, which would make rustc enable the code under debug_assertions. The graded build never runs
 	// that code, so it is disabled explicitly.

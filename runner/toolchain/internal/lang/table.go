@@ -125,7 +125,7 @@ func nativeLanguages() []Language {
 			Build:             "{cxx} {standard} -O2 -pthread -o {program} {sources}",
 			Standards:         cxxStandards(),
 			Variants:          cxxVariants(),
-			Diagnostics:       cDiagnostics("{cxx}", "{cxx} {standard} -pthread -o {program} {sources}", sourceedit.CXX()),
+			Diagnostics:       cxxDiagnostics(),
 			BuildEnv:          []string{"CCACHE_DISABLE=1"},
 			Run:               "{program}",
 			CompileTogether:   true,
