@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"path"
 	"slices"
 
 	"isrgrade/internal/lists"
@@ -36,6 +37,12 @@ func (s Staged) ChooseLocal(ctx context.Context, tester Tester) (Choice, error) 
 		}
 		return s.localChoice(c, ""), nil
 	}
+	if main := s.Candidates[0]; s.isOnePackage() {
+		trial, err := tester.Try(ctx, main, false /* score */)
+		if err != nil || trial.showsWork() {
+			return s.localChoice(main, ""), err
+		}
+	}
 	candidates := slices.DeleteFunc(slices.Clone(s.Candidates), Candidate.isTestOrBackup)
 	if len(candidates) == 0 {
 		candidates = s.Candidates
@@ -45,6 +52,13 @@ func (s Staged) ChooseLocal(ctx context.Context, tester Tester) (Choice, error) 
 		return s.localChoice(*best.failsBesideStarter, ""), err
 	}
 	return s.localChoice(best.Candidate, best.Product), err
+}
+
+// isOnePackage reports whether the first candidate is the main file of a Python package, and all others look like
+// modules or tests. Trying those would cost about as much as running all cases.
+func (s Staged) isOnePackage() bool {
+	isProgram := func(c Candidate) bool { return !c.isMinor() }
+	return path.Base(s.Candidates[0].Name) == "__main__.py" && !slices.ContainsFunc(s.Candidates[1:], isProgram)
 }
 
 // withoutBuildTool chooses the main file of a project, as grading does, if that file answers and the project does not.

@@ -46,3 +46,23 @@ func TestALocalCheckListsOtherProgramsButNoModules(t *testing.T) {
 		t.Errorf("got %q and the error %v", others, err)
 	}
 }
+
+func TestALocalCheckTriesNoModuleOfAPackageThatAnswers(t *testing.T) {
+	for _, row := range []struct {
+		name, programs, want string
+		triesOthers          bool
+	}{
+		{"the package answers", "50, test module, test other", "package", false},
+		{"only a module answers", "crashes, test 80", "test 80", true},
+		{"the package is the starter", "starter, test 80", "test 80", true},
+		{"there is another program", "50, 80", "80", true},
+	} {
+		s := stagedOf(row.programs)
+		s.Candidates[0].Product, s.Candidates[0].Name = s.Candidates[0].Name, "package/__main__.py"
+		tester := new(testerByName)
+		got, err := s.ChooseLocal(t.Context(), tester)
+		if err != nil || strings.TrimSuffix(got.Name, "/__main__.py") != row.want || tester.runs > 1 != row.triesOthers {
+			t.Errorf("%s: got %q after %d trials, and the error %v", row.name, got.Name, tester.runs, err)
+		}
+	}
+}
