@@ -2,7 +2,7 @@
 
 EVAL_PARTS := eval-accuracy eval-diagnosis eval-cases eval-mutants eval-programs eval-locate eval-audit eval-release
 EVAL_PARTS += eval-setup
-.PHONY: eval $(EVAL_PARTS) accuracy bench bench-check bench-class bench-peers oracle audit
+.PHONY: eval $(EVAL_PARTS) accuracy bench bench-check bench-class bench-routes bench-peers oracle audit
 
 # SEED chooses the samples, and SCALE multiplies their sizes.
 SEED ?= 1
@@ -54,6 +54,9 @@ bench: ## ns a command, a suite, a run at each level against plain exec
 
 bench-class: build ## batch on classes of 200; BASE=PATH compares with another build; EDITION=N
 	go run ./bench/audit -isrgrade $(BIN) -base '$(BASE)' $(if $(EDITION),-edition $(EDITION)) class
+
+bench-routes: build ## CPU time of autograde and of the workflow's check against batch; BASE=PATH adds another build
+	go run ./bench/audit -isrgrade $(BIN) -base '$(BASE)' routes
 
 PROGRAMS ?= 30
 bench-check: build ## wall time and lines of check on PROGRAMS wrong programs, against the build BASE=PATH

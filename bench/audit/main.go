@@ -15,6 +15,8 @@
 //
 // The command "class" measures `isrgrade batch` on four classes; see benchmarkClasses. -sample sets their size.
 //
+// The command "routes" compares the CPU time of autograde and of the workflow's check with that of batch.
+//
 // A set is a folder in programs/. The programs are model-written and model-labelled, not students' work. They
 // were written without reading the code that they measure. The exception is the set "narrow", which was written together with the
 // analysis of size. Tune that code only on the sets "tuning" and "early".
@@ -46,7 +48,7 @@ func main() {
 	flag.StringVar(&o.set, "set", "", "use only this set of programs: early, midwork, far or heldout, for claims "+
 		"also narrow or regression, and for locations also languages, tracks or tuning; "+
 		"for class, py, java, midwork or modern")
-	flag.StringVar(&o.base, "base", "", "for class and speed: another build of isrgrade to compare with")
+	flag.StringVar(&o.base, "base", "", "for class, routes and speed: another build of isrgrade to compare with")
 	flag.IntVar(&o.edition, "edition", cases.NewestEdition,
 		"for class: the edition of the cases, which -base must have")
 	flag.IntVar(&o.faults, "faults", 1, "plant this many faults in each program")
@@ -72,6 +74,9 @@ func run(o options, args []string) error {
 	if slices.Equal(args, []string{"class"}) {
 		return benchmarkClasses(o)
 	}
+	if slices.Equal(args, []string{"routes"}) {
+		return benchmarkRoutes(o)
+	}
 	commands := map[string]command{
 		"claims": {
 			audit: auditClaims, applies: hasClaims, defaultSets: []string{"early", "far", "narrow", "heldout"},
@@ -85,7 +90,7 @@ func run(o options, args []string) error {
 		sets: commands["locations"].sets, defaultSets: []string{"languages", "tracks"},
 	}
 	if len(args) != 1 || commands[args[0]].audit == nil {
-		return errors.New("usage: audit [-isrgrade PATH] [-set SET] [-faults N] [-run REGEXP] [-sample N [-seed N]] claims|locations|speed|class")
+		return errors.New("usage: audit [-isrgrade PATH] [-set SET] [-faults N] [-run REGEXP] [-sample N [-seed N]] claims|locations|speed|class|routes")
 	}
 	cmd := commands[args[0]]
 	sets := cmd.defaultSets
