@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"isrgrade/cases"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 	"isrgrade/internal/debuglog"
@@ -104,15 +105,12 @@ func (r Runs) FirstCrash() (input, stderr []byte) {
 	return nil, nil
 }
 
-// WorstFailure returns the input and the outcome of the first visible case that failed with more than a wrong answer,
-// or else of the first visible case that failed. The input is nil if there is none.
-func (r Runs) WorstFailure() (input []byte, outcome runner.Outcome) {
-	failed := lists.Filter(lists.Filter(r.all, trial.IsVisible), trial.IsFailure)
-	if len(failed) == 0 {
-		return nil, runner.Outcome{}
-	}
-	at := max(0, slices.IndexFunc(failed, func(run trial.Run) bool { return run.Verdict != result.WrongAnswer }))
-	return failed[at].Input, failed[at].Outcome
+// Failed returns the part of the suite with the visible cases that have failed in the runs.
+func (g *Grading) Failed(runs Runs) *Suite {
+	failed := lists.Filter(runs.all, trial.IsFailure)
+	return g.suite.Visible().Only(func(c cases.Case) bool {
+		return slices.ContainsFunc(failed, func(run trial.Run) bool { return run.Name == c.Name })
+	})
 }
 
 // TimedOut reports whether the first failure is a timeout.

@@ -44,6 +44,7 @@ func (p *pipeline) grade(ctx context.Context) (result.Result, error) {
 		}
 		latest, err = p.steps(ctx, try)
 		p.close()
+		clear(p.compared) // A fault of the machine may have decided a comparison.
 		if ctx.Err() != nil && !latest.scored && lastScored.scored {
 			return lastScored.result, ctx.Err()
 		}

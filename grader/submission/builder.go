@@ -42,8 +42,16 @@ type builder struct {
 	// first is the name of the likeliest candidate. To save time, the trial of any other candidate ends at its first timeout.
 	first   string
 	hanging []string // the candidates that reached the time limit without a reply
-	// variants holds the value of [toolchain.Submission.Variant] for each program that does better with one.
-	variants map[*toolchain.Program]string
+	// variants holds the build that is used for each program, if that is not the usual one.
+	variants map[*toolchain.Program]toolchain.Variant
+	compared map[variantKey]bool // the builds that [builder.keepBestBuild] has tried already
+}
+
+func newBuilder(g Grader, runners []runner.Runner, name string) *builder {
+	return &builder{
+		Grader: g, runners: runners, name: name,
+		variants: map[*toolchain.Program]toolchain.Variant{}, compared: map[variantKey]bool{},
+	}
 }
 
 // choose decides which of the programs in a submission (the candidates) is graded.
@@ -67,9 +75,11 @@ func (b *builder) compile(ctx context.Context, c intake.Candidate) *toolchain.Co
 	if b.latest == nil || b.latestProgram != c.Submission.Program {
 		b.close()
 		c.Submission.Variant = b.variants[c.Submission.Program]
-		compiled, err := b.withBestTool(ctx, toolchain.Compile(ctx, b.runners[0], c.Submission, b.Toolchain))
-		b.latest, b.latestProgram = &compiled, c.Submission.Program
-		b.fallbackErr = cmp.Or(err, b.callScriptIfBetter(ctx, c, compiled))
+		compiled := toolchain.Compile(ctx, b.runners[0], c.Submission, b.Toolchain)
+		b.latest, b.latestProgram, b.fallbackErr = &compiled, c.Submission.Program, nil
+		if compiled.MayNeedVariantToStart() {
+			b.fallbackErr = b.switchIfSilent(ctx, c)
+		}
 	}
 	return b.latest
 }
@@ -99,9 +109,9 @@ func (b *builder) Try(ctx context.Context, c intake.Candidate, score bool) (inta
 	if err == nil {
 		trial, err = b.screen(ctx, c, built.program, score)
 	}
-	if err == nil && trial.Fails {
+	if err == nil && (trial.Fails || score && trial.Answers && !trial.Right) {
 		var switched bool
-		if switched, err = b.switchVariant(ctx, c, nil); switched {
+		if switched, err = b.keepBestBuild(ctx, c, shortfall{isSilent: !trial.Answers}); switched {
 			return b.Try(ctx, c, score)
 		}
 	}

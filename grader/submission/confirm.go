@@ -3,6 +3,7 @@ package submission
 import (
 	"context"
 	"errors"
+	"maps"
 	"path"
 
 	"isrgrade/grader"
@@ -45,7 +46,9 @@ func (p *pipeline) confirm(ctx context.Context, choice intake.Choice, ran execut
 // secondBuilder returns a new builder, for confirming a result. It builds everything again instead of reusing the pipeline's
 // build, which a fault of the machine may have damaged.
 func (p *pipeline) secondBuilder() *builder {
-	return &builder{Grader: p.Grader, runners: p.runners, name: p.name, hanging: p.hanging, variants: p.variants}
+	second := newBuilder(p.Grader, p.runners, p.name)
+	second.hanging, second.variants = p.hanging, maps.Clone(p.variants)
+	return second
 }
 
 // checkSilentPrograms checks that the compilers and interpreters of the candidates that printed no reply work on this machine.

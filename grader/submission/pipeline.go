@@ -41,13 +41,12 @@ func (p *pipeline) steps(ctx context.Context, try attempt) (outcome, error) {
 	if ran.err != nil {
 		return unscored(p.stopped(ran, found, built, ran.err))
 	}
-	switched, err := p.switchVariantAfter(ctx, choice.Candidate, ran.runs)
+	switched, err := p.switchAfterRuns(ctx, choice.Candidate, ran)
 	if err != nil {
 		return unscored(p.machineFaultResult(built.program, err))
 	}
-	if switched || p.addMissingSources(ctx, choice.Candidate, built.Prepared, ran.runs) {
+	if switched {
 		ran.close()
-		p.close()
 		p.progress = nil
 		return p.steps(ctx, try)
 	}

@@ -121,7 +121,7 @@ func (g Grader) Grade(ctx context.Context, runners []runner.Runner, submission t
 func (g Grader) GradeStaged(ctx context.Context, runners []runner.Runner, staged intake.Staged, name string, progress func()) (result.Result, error) {
 	g = g.withTools(ctx, staged.Candidates[0].Submission)
 	g.Options.Local = g.Local
-	p := pipeline{Grader: g, runners: runners, name: name, staged: staged, progress: progress}
+	p := pipeline{builder: *newBuilder(g, runners, name), staged: staged, progress: progress}
 	p.folderSettings = map[string]*result.FolderSettings{}
 	p.passOverOtherExercises()
 	return p.grade(ctx)

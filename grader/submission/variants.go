@@ -1,93 +1,175 @@
 package submission
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
-	"maps"
+	"slices"
+	"strings"
 
 	"isrgrade/grader"
 	"isrgrade/grader/internal/intake"
-	"isrgrade/runner"
+	"isrgrade/grader/result"
 	"isrgrade/runner/toolchain"
 )
 
-// This file tries the variants of a build, such as a newer edition of Rust, on a program that fails a visible case.
+// This file chooses among the builds of a program that has failed a visible case. The other builds, or variants, are
+// those that package toolchain lists, such as a newer edition of Rust, another compiler, or a script with more sources.
 
-// A failedRun is a visible case that the usual build has failed.
-type failedRun struct {
-	input   []byte
-	outcome runner.Outcome
+// A shortfall describes how the usual build of a program has failed.
+type shortfall struct {
+	isSilent bool          // it has printed no reply
+	cases    *grader.Suite // the visible cases that it has failed; nil if they are not known
+	// input and stderr are those of a case in which it has crashed or was silent; input is nil if there is none.
+	input, stderr []byte
 }
 
-// switchVariantAfter is like [builder.switchVariant] for a program that has made the given runs.
-func (b *builder) switchVariantAfter(ctx context.Context, c intake.Candidate, runs grader.Runs) (bool, error) {
-	input, outcome := runs.WorstFailure()
-	if input == nil {
+// A variantKey identifies one build of one candidate.
+type variantKey struct {
+	program *toolchain.Program
+	variant string
+}
+
+// switchAfterRuns calls [builder.keepBestBuild] if the chosen program has failed a visible case.
+func (b *builder) switchAfterRuns(ctx context.Context, c intake.Candidate, ran execution) (bool, error) {
+	failed := shortfall{isSilent: !ran.runs.HaveReplies(), cases: ran.Failed(ran.runs)}
+	if failed.cases.Len() == 0 {
 		return false, nil
 	}
-	return b.switchVariant(ctx, c, &failedRun{input, outcome})
+	failed.input, failed.stderr = ran.runs.FirstCrash()
+	return b.keepBestBuild(ctx, c, failed)
 }
 
-// switchVariant reports whether a variant of a candidate's build does better on the visible cases. Later builds then
-// use that variant. If failed is not nil, a variant that behaves the same in that case is not tried on the others.
-func (b *builder) switchVariant(ctx context.Context, c intake.Candidate, failed *failedRun) (bool, error) {
+// switchIfSilent calls [builder.keepBestBuild] if a candidate prints no reply in its first cases.
+func (b *builder) switchIfSilent(ctx context.Context, c intake.Candidate) error {
 	usual := b.build(ctx, c)
-	for _, name := range usual.Variants() {
-		second := builder{Grader: b.Grader, runners: b.runners, name: b.name}
-		second.variants = map[*toolchain.Program]string{c.Submission.Program: name}
+	if usual.err != nil {
+		return usual.err
+	}
+	trial, err := b.trialOf(ctx, c, usual, false /* score */)
+	if trial.Answers || err != nil {
+		return err
+	}
+	failed := shortfall{isSilent: true}
+	if first, _ := cmp.Or(b.Whole, b.Suite).Visible().SmokeTest().VisibleCases(); len(first) > 0 {
+		failed.input = first[0].Input
+	}
+	_, err = b.keepBestBuild(ctx, c, failed)
+	return err
+}
+
+// keepBestBuild tries the other builds of a candidate, and keeps the one with the most points on the visible cases. A
+// tie keeps the earlier one. It reports whether that is a change, after which earlier builds can no longer be run.
+func (b *builder) keepBestBuild(ctx context.Context, c intake.Candidate, failed shortfall) (bool, error) {
+	usual := b.build(ctx, c)
+	variants := usual.Variants()
+	if failed.cases != nil && failed.input != nil {
+		variants = append(variants, usual.WithMoreSources(c.Submission.Path, failed.stderr)...)
+	}
+	best := b
+	for _, variant := range variants {
+		key := variantKey{c.Submission.Program, variant.String()}
+		if b.compared[key] || variant.IsAddition && failed.input == nil {
+			continue
+		}
+		second := b.withVariant(c, variant)
+		defer second.close()
 		other := second.build(ctx, c)
 		if toolchain.IsRefusal(other.err) {
 			lacksTools := !errors.As(other.err, new(*toolchain.CompileError))
-			if lacksTools && failed != nil && usual.NeedsVariant(name, failed.outcome.Stderr) {
+			if lacksTools && usual.NeedsVariant(variant, failed.stderr) {
 				return false, other.err
 			}
 			continue
 		}
-		isBetter, err := b.doesBetter(ctx, c, other, usual, failed)
-		second.close()
-		if isBetter {
-			maps.Copy(second.variants, b.variants)
-			b.close()
-			b.variants = second.variants
+		if other.err != nil {
+			return false, other.err
 		}
-		if isBetter || err != nil {
-			return isBetter, err
-		}
-	}
-	return false, nil
-}
-
-// doesBetter reports whether the other build of a candidate gets more points on the visible cases than the usual one,
-// or prints replies while the usual one prints none.
-func (b builder) doesBetter(
-	ctx context.Context, c intake.Candidate, other, usual builtProgram, failed *failedRun,
-) (bool, error) {
-	if other.err != nil {
-		return false, other.err
-	}
-	if failed != nil {
-		got, err := b.runners[0].Run(ctx, other.Spec, failed.input, b.retryOptions(true /* timedOut */).Limits)
-		isLimited := got.Ending != runner.Exited && got.Ending != runner.Signaled
-		endsAlike := got.Ending == failed.outcome.Ending && got.ExitCode == failed.outcome.ExitCode
-		if err != nil || isLimited {
+		b.compared[key] = true
+		pair := comparison{best.build(ctx, c), other, variant.IsAddition, best == b}
+		isBetter, err := b.prefersOther(ctx, c, pair, failed)
+		if err != nil {
 			return false, err
 		}
-		if endsAlike { // grading has not kept the output, so the usual build must run again
-			again, err := b.runners[0].Run(ctx, usual.Spec, failed.input, b.retryOptions(true /* timedOut */).Limits)
-			if err != nil || bytes.Equal(got.Stdout, again.Stdout) {
-				return false, err
-			}
+		if isBetter {
+			best = second
 		}
 	}
-	// Both trials end at their first timeout, and neither records it.
-	b.first, b.hanging = "", nil
-	after, afterErr := b.screen(ctx, c, other.program, true /* score */)
-	b.hanging = nil
-	before, beforeErr := b.screen(ctx, c, usual.program, true /* score */)
-	if err := cmp.Or(afterErr, beforeErr); err != nil {
+	// The deferred calls then close the usual build in place of the best one.
+	b.latest, best.latest = best.latest, b.latest
+	b.variants[c.Submission.Program] = best.variants[c.Submission.Program]
+	return best != b, nil
+}
+
+// withVariant returns a new builder, which builds a candidate with the given variant.
+func (b *builder) withVariant(c intake.Candidate, variant toolchain.Variant) *builder {
+	second := newBuilder(b.Grader, b.runners, b.name)
+	second.first, second.compared = b.first, b.compared
+	second.variants[c.Submission.Program] = variant
+	return second
+}
+
+// A comparison holds the best build of a program so far, and another one.
+type comparison struct {
+	best, other builtProgram
+	isAddition  bool // see [toolchain.Variant]
+	isFirst     bool // best is still the usual build
+}
+
+// prefersOther reports whether the other build does better than the best one.
+func (b builder) prefersOther(ctx context.Context, c intake.Candidate, pair comparison, failed shortfall) (bool, error) {
+	if mayGain, err := b.mayGain(ctx, pair, failed); !mayGain || err != nil {
 		return false, err
 	}
-	return after.Score > before.Score || after.Answers && !before.Answers, nil
+	if failed.cases != nil { // This choice decides the grade, so a single timeout must not cut a trial short.
+		b.first = c.Name
+	}
+	if failed.isSilent && pair.isFirst {
+		after, err := b.trialOf(ctx, c, pair.other, false /* score */)
+		// If neither build replies, neither has points, and the question is only which failure to report. An addition
+		// has shown the program's own fault, unless the usual build ran to its end without it.
+		isOwnFault := pair.isAddition && !after.Answers && b.probe(ctx, b.runners[0], pair.best.Spec) != endsAfterReading
+		return after.Answers || isOwnFault, err
+	}
+	after, afterErr := b.trialOf(ctx, c, pair.other, true /* score */)
+	before, beforeErr := b.trialOf(ctx, c, pair.best, true /* score */)
+	isBetter := after.Score > before.Score || after.Score == before.Score && after.Answers && !before.Answers
+	return isBetter, cmp.Or(afterErr, beforeErr)
+}
+
+// mayGain is a quick test that spares most wrong programs a trial of both builds. It reports false if the other build
+// fails as the usual one has.
+func (b builder) mayGain(ctx context.Context, pair comparison, failed shortfall) (bool, error) {
+	if pair.isAddition {
+		before, after := b.outputOf(ctx, pair.best, failed.input), b.outputOf(ctx, pair.other, failed.input)
+		if before != "" || after != "" {
+			return before != after, nil
+		}
+		return b.probe(ctx, b.runners[0], pair.best.Spec) != b.probe(ctx, b.runners[0], pair.other.Spec), nil
+	}
+	if failed.cases == nil {
+		return true, nil
+	}
+	options := b.Options
+	options.UntilTimeout = true
+	measured, err := failed.cases.Measure(ctx, b.runners, pair.other.program, options)
+	has := func(verdict result.Verdict) bool {
+		return slices.ContainsFunc(measured.Cases, func(c result.CaseResult) bool { return c.Verdict == verdict })
+	}
+	return has(result.Accepted) || failed.isSilent && has(result.WrongAnswer), err
+}
+
+// trialOf is like [builder.screen], but does not record a timeout.
+func (b builder) trialOf(ctx context.Context, c intake.Candidate, built builtProgram, score bool) (intake.Trial, error) {
+	b.hanging = nil
+	if !score {
+		b.first = ""
+	}
+	return b.screen(ctx, c, built.program, score)
+}
+
+// outputOf returns all that a program prints for an input, without the path of its build folder.
+func (b builder) outputOf(ctx context.Context, built builtProgram, input []byte) string {
+	outcome, _ := b.runners[0].Run(ctx, built.Spec, input, b.retryOptions(true /* timedOut */).Limits)
+	return strings.ReplaceAll(string(outcome.Stdout)+string(outcome.Stderr), built.Folder, "")
 }

@@ -39,9 +39,8 @@ type buildState struct {
 	dir      workspace.Dir
 	recipe   recipe.Recipe             // the language, sources and flags of the actual build
 	tools    map[string]installed.Tool // keyed by role, the placeholder of a tool in commands, such as "cc" for {cc}
-	// callsScript is set if [Compiled.TryScript] has added a call, without which the main file does nothing.
-	callsScript bool
-	args        []string // see [Submission.Args]
+	variant  Variant
+	args     []string // see [Submission.Args]
 }
 
 // products describes the executables or main classes that a build made. It is the zero value for a language such as C,
@@ -102,7 +101,7 @@ func (c Compiled) prepareProduct(ctx context.Context, product string) (Prepared,
 		product = names[0]
 	}
 	p, w, r, args := &c.build.preparer, c.build.dir, c.build.recipe, c.submission.Args
-	c.build.args = args
+	c.build.args, c.build.variant = args, c.submission.Variant
 	spec, err := c.build.runSpec(ctx, product, c.submission.Path)
 	if err != nil {
 		return prepared, err

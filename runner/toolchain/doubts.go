@@ -36,11 +36,11 @@ func (p *preparer) directOrByCMake(
 	if errors.Is(first.err, recipe.ErrNotInProject) {
 		return direct()
 	}
-	if !first.isRefused() {
+	if !IsRefusal(first.err) {
 		return first
 	}
 	// The main file may not need the modules.
-	if second := direct(); !second.isRefused() {
+	if second := direct(); !IsRefusal(second.err) {
 		return p.withCMake(ctx, submission, main, root, second)
 	}
 	return first

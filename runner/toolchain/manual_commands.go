@@ -25,7 +25,7 @@ type ShellCommands struct {
 // than their copies in the build folder. The argument spec runs the copy.
 func (b *buildState) manualCommands(spec runner.Spec) ShellCommands {
 	commands := b.projectCommands(spec)
-	if commands.Run == nil && !b.callsScript {
+	if commands.Run == nil && !b.recipe.Language.CallsScript {
 		commands = fileCommands(b.dir, b.recipe, spec)
 	}
 	if commands.Run != nil {

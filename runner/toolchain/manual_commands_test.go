@@ -54,7 +54,7 @@ func TestWhichCommandRunsAProgramByHand(t *testing.T) {
 		b := builtFrom(t, test.language, test.main, files).build
 		t.Chdir(b.dir.Src)
 		b.recipe.OriginalDir, b.recipe.Language.ScriptFunction = ".", "run"
-		b.callsScript = test.callsScript
+		b.recipe.Language.CallsScript = test.callsScript
 		spec := runner.Spec{Argv: strings.Fields(test.argv)}
 		if test.hasPath {
 			spec.Env = []string{"PYTHONPATH=" + b.dir.Src}

@@ -64,11 +64,11 @@ func (b *buildState) pythonCommand(spec runner.Spec) []string {
 		module = spec.Argv[len(spec.Argv)-1]
 	}
 	// The original has another path if the copy was moved into a folder with the name of its package.
-	if !isModule && !b.callsScript || !fileinfo.IsFile(b.original(main)) {
+	if !isModule && !b.recipe.Language.CallsScript || !fileinfo.IsFile(b.original(main)) {
 		return nil
 	}
 	run := []string{"python3", "-m", module}
-	if function := b.recipe.Language.ScriptFunction; b.callsScript {
+	if function := b.recipe.Language.ScriptFunction; b.recipe.Language.CallsScript {
 		module = strings.ReplaceAll(fileinfo.Relative(root, strings.TrimSuffix(main, ".py")), "/", ".")
 		run = []string{"python3", "-c", fmt.Sprintf("import %s as m; m.%s()", module, function)}
 	}

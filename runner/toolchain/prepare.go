@@ -30,8 +30,6 @@ type preparer struct {
 	tools *Tools
 	// isRelease makes C and C++ compile with NDEBUG defined, as they do in a release build of CMake.
 	isRelease bool
-	// otherTool, if not nil, builds the program in place of the usual tools of its language.
-	otherTool *lang.OtherTool
 	sourceAccess
 }
 
@@ -58,12 +56,13 @@ func Prepare(ctx context.Context, r runner.Runner, submission Submission, option
 // caller must close the result.
 func Compile(ctx context.Context, r runner.Runner, submission Submission, options Options) Compiled {
 	p := preparer{
-		sourceAccess: options.sourceAccess,
+		sourceAccess: submission.Variant.sourceAccess,
 		Runner:       r, BuildRoot: options.BuildRoot, CacheRoot: options.CacheRoot, WallLimit: options.WallLimit,
 		Local: options.Local, Progress: options.Progress,
 	}
 	defer debuglog.Phase(ctx, "prepare")()
 	if program, ok := tsxProgram(submission.Command); ok && submission.Path == "" {
+		program.Variant = submission.Variant
 		submission = program
 	}
 	p.tools = options.WithTools(ctx, submission).Tools
@@ -89,7 +88,7 @@ func Compile(ctx context.Context, r runner.Runner, submission Submission, option
 	case submission.Path == "":
 		return Compiled{err: &failure.UsageError{Subject: "check", What: "there is nothing to check", Remedy: "name a program, a source file or a folder"}}
 	}
-	return p.compileWithAnyTool(ctx, submission)
+	return p.orAcceptingVariant(ctx, submission, p.compilePath(ctx, submission))
 }
 
 // compilePath compiles a submission that is a file or a folder.
@@ -219,7 +218,7 @@ func (p *preparer) copyAndBuild(ctx context.Context, submission Submission, copy
 		// Find the reasons why the course "Build Kafka" might reject the program.
 		check := course.Examine(w, r, submission.Path, p.Local)
 		if err = p.buildCopy(ctx, w, r, &c); err == nil {
-			r.Language, _ = r.Language.WithVariant(submission.Variant)
+			r.Language, _ = r.Language.WithVariant(submission.Variant.name)
 			check.ConfirmOtherFiles(r, func(main string) bool { return p.buildsAlone(ctx, main, r) })
 		}
 		c.common.InCourse, c.common.Risks, c.common.SHA256 = check.InCourse, check.Risks(c.common.Risks), digest
@@ -256,15 +255,11 @@ func (p *preparer) buildCopy(ctx context.Context, w workspace.Dir, r recipe.Reci
 		r.Language.Build += " -DNDEBUG"
 		r.Language.ManualBuild += " -DNDEBUG"
 	}
-	if p.otherTool != nil {
-		r.Language = p.otherTool.Adapt(r.Language)
-		if p.otherTool.ChoosesSources {
-			c.inputs = nil
-		}
-	}
 	r = p.withStatedStandard(w, r, c.submission.Path)
-	var variant []string
-	r.Language, variant = r.Language.WithVariant(c.submission.Variant)
+	var variant lang.Variant
+	if r.Language, variant = r.Language.WithVariant(c.submission.Variant.name); variant.ChoosesSources {
+		c.inputs = nil
+	}
 	if adapt := r.Language.Adapt; adapt != nil {
 		if r.Language, err = adapt(r.Language, &w, r.Sources[0], r.OriginalDir); err != nil {
 			return err
@@ -278,7 +273,10 @@ func (p *preparer) buildCopy(ctx context.Context, w workspace.Dir, r recipe.Reci
 		return err
 	}
 	encoding := r.EncodingNote(w)
-	notes = slices.Concat(notes, variant, encoding, r.LinkMiscased(w))
+	if note := c.submission.Variant.note; note != "" {
+		notes = append(notes, note)
+	}
+	notes = slices.Concat(notes, encoding, r.LinkMiscased(w))
 	c.common = Prepared{Language: r.Language.Name, Notes: notes, languages: append([]string{r.Language.Name}, r.MakeLanguages...)}
 	if len(r.UnusedSources) > 0 {
 		c.common.Main, c.common.Unused = r.Sources[0], r.UnusedSources

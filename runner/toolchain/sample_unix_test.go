@@ -107,7 +107,7 @@ func TestAMissingTsxIsReportedOnlyIfTheProgramNeedsIt(t *testing.T) {
 	} {
 		rejected := &CompileError{Outcome: runner.Outcome{Ending: runner.Exited}, NeedsVariant: test.needsTsx}
 		usual := Compiled{common: Prepared{Language: test.language}, err: rejected}
-		got := p.orAcceptingVariant(t.Context(), Submission{Path: file, Variant: test.variant}, usual)
+		got := p.orAcceptingVariant(t.Context(), Submission{Path: file, Variant: Variant{name: test.variant}}, usual)
 		if errors.Is(got.err, rejected) != test.isRejected {
 			t.Errorf("%s: got %v", test.situation, got.err)
 		}

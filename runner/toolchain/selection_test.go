@@ -10,6 +10,7 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"isrgrade/runner"
 	"isrgrade/runner/toolchain/internal/installed"
 	"isrgrade/runner/toolchain/internal/lang"
 	"isrgrade/runner/toolchain/internal/recipe"
@@ -108,17 +109,17 @@ func TestWhichMainFileAProjectsExecutableMayComeFrom(t *testing.T) {
 }
 
 func TestAVariantIsTriedOnlyIfItCanChangeTheOutput(t *testing.T) {
-	for source, want := range map[string]int{"for (auto x : make().items()) {}": 1, "for (auto x : items) {}": 0} {
-		p := builtFrom(t, "C++", "main.cpp", map[string]string{"main.cpp": source})
-		p.build.recipe.Standard = "-std=gnu++20"
-		if got := p.Variants(); len(got) != want || p.NeedsVariant("C++23", nil) {
-			t.Errorf("%s: got %q", source, got)
+	for standard, want := range map[string]int{"-std=gnu++20": 1, "-std=gnu++20 -frange-for-ext-temps": 0} {
+		p := builtFrom(t, "C++", "main.cpp", nil)
+		p.build.recipe.Standard = standard
+		if got := p.Variants(); len(got) != want || p.NeedsVariant(Variant{name: "C++23"}, nil) {
+			t.Errorf("%s: got %q", standard, got)
 		}
 	}
 	if got := builtFrom(t, "TypeScript", "main.ts", nil).Variants(); len(got) != 1 {
 		t.Errorf("TypeScript has the variants %q, want tsx", got)
 	}
-	if command := (Prepared{}); command.Variants() != nil || command.NeedsVariant("", nil) || command.HasDebugBuild() {
+	if command := (Prepared{}); command.Variants() != nil || command.NeedsVariant(Variant{}, nil) || command.HasDebugBuild() {
 		t.Error("a command has another build")
 	}
 }
@@ -234,7 +235,7 @@ func TestOnlyAScriptOfPythonsProjectCanBeCalled(t *testing.T) {
 	plain, project := builtFrom(t, "Python", "", nil).build, builtFrom(t, "Python", "", nil).build
 	project.recipe.Language.ScriptFunction = "main"
 	for build, want := range map[*buildState]bool{nil: false, plain: false, project: true} {
-		if (Compiled{build: build}).HasScript() != want {
+		if (Compiled{build: build}).MayNeedVariantToStart() != want {
 			t.Errorf("%+v has a script: %t", build, !want)
 		}
 	}
@@ -276,6 +277,30 @@ func TestOnlyTheUsersOwnFileTakesTheStandardOfTheProjectAroundIt(t *testing.T) {
 		r := p.withStatedStandard(copied.dir, copied.recipe, filepath.Join(own, test.path))
 		if got := r.Language.Standards.Stated; got != test.want {
 			t.Errorf("%s: got %q, want %q", test.situation, got, test.want)
+		}
+	}
+}
+
+func TestWhichErrorIsReportedIfNoBuildSucceeds(t *testing.T) {
+	rejection := func(output string) error {
+		return &CompileError{Outcome: runner.Outcome{Ending: runner.Exited}, Output: []byte(output)}
+	}
+	tools := lang.Named("C#").Variants
+	for _, test := range []struct {
+		situation    string
+		variant      lang.Variant
+		usual, other error
+		wantOther    bool
+	}{
+		{"the project's own build finds an error in a source", tools[0], rejection("a"), rejection("a: error CS1"), true},
+		{"it fails for another reason", tools[0], rejection("a"), rejection("error NU1101"), false},
+		{"Mono rejects it too", tools[1], rejection("a"), rejection("a: error CS1"), false},
+		{"only Mono is installed", tools[1], new(UsageError), rejection("a"), true},
+		{"neither is installed", tools[1], new(UsageError), new(UsageError), false},
+	} {
+		got := moreReliable(Compiled{err: test.usual}, Compiled{err: test.other}, test.variant)
+		if (got.err == test.other) != test.wantOther {
+			t.Errorf("%s: got %v", test.situation, got.err)
 		}
 	}
 }

@@ -83,9 +83,8 @@ func (t *Tools) survey(ctx context.Context, cache *VersionCache, l lang.Language
 		cache.Put(n, candidates, described)
 		finding.Tools = append(finding.Tools, described)
 	}
-	if !finding.Found && len(l.OtherTools) > 0 {
-		other := l.OtherTools[0].Adapt(l)
-		other.OtherTools = l.OtherTools[1:]
+	if !finding.Found && len(l.Variants) > 0 && l.Variants[0].ReplacesTools {
+		other, _ := l.WithVariant(l.Variants[0].Name)
 		if found, err := t.survey(ctx, cache, other); err != nil || found.Found {
 			return found, err
 		}

@@ -40,8 +40,9 @@ type Submission struct {
 	// Program, if not nil, selects which program in the folder to prepare. It must be one of those
 	// that Programs(Path) returns.
 	Program *Program
-	// Variant, if not "", selects another way to build the program. It must be one of [Prepared.Variants].
-	Variant string
+	// Variant selects how the program is built. It is the zero value, or comes from [Prepared.Variants] or
+	// [Prepared.WithMoreSources].
+	Variant Variant
 	// Args are passed to the program at Path.
 	Args []string
 	// Command is an explicit command line. Nothing is compiled or copied.
@@ -70,11 +71,9 @@ type Options struct {
 	// Progress, if not nil, is called with a message for the user when a slow one-time step begins, such as compiling Go's
 	// standard library. Builds that share the same Tools never call it concurrently.
 	Progress func(doing string)
-
-	sourceAccess
 }
 
-// sourceAccess holds the options that [Prepared.WithMoreSources] sets.
+// sourceAccess holds the part of a [Variant] that [Prepared.WithMoreSources] sets.
 type sourceAccess struct {
 	extraSources []string // files to copy with a single source file, although it is not seen to need them
 	linkSources  bool     // the working directory gets links to all sources

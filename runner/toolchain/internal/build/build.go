@@ -86,6 +86,9 @@ func (b Builder) Build(
 			return built, err
 		}
 	}
+	if flag := r.Language.Standards.Backport; flag != "" && b.hasStandard(ctx, r.Language, tools, flag) {
+		r.StandardFlags = append(slices.Clip(r.StandardFlags), flag)
+	}
 	if r.Language.Build != "" {
 		if r, err = b.compileLeniently(ctx, w, r, tools, &built); err != nil {
 			return built, b.withCompilerVersion(ctx, err, r.Language, tools)

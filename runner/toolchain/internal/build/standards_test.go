@@ -11,6 +11,7 @@ import (
 	"isrgrade/runner/toolchain/internal/installed"
 	"isrgrade/runner/toolchain/internal/lang"
 	"isrgrade/runner/toolchain/internal/recipe"
+	"isrgrade/runner/toolchain/internal/workspace"
 )
 
 type byFlags = map[string]string
@@ -136,5 +137,23 @@ func TestALanguageWithoutAHostedStandardIsBuiltAsUsualInTheCourse(t *testing.T) 
 	c := replies(byFlags{"script": errorA})
 	if _, err := c.builder().compileInAnyStandard(t.Context(), copyWith(t, nil), r, nil, new(Result)); err != nil {
 		t.Errorf("got %v after the builds %q", err, c.tried)
+	}
+}
+
+func TestABackportGoesWithEveryStandardIfTheCompilerKnowsIt(t *testing.T) {
+	for compiler, want := range map[string]string{"true": "newer -backport", "false": "newer"} {
+		r := inventedRecipe()
+		r.Language.Standards.Backport, r.Language.Standards.StandardProbeArgs = "-backport", "-"
+		r.Language.Needs = []installed.Need{{Role: "cc", Candidates: []string{compiler}}}
+		b := replies(byFlags{"usual": errorA, "usual -backport": errorA}).builder()
+		b.Finder = installed.NewFinder("/usr/bin:/bin")
+		w, err := workspace.New(t.TempDir(), t.TempDir())
+		if err != nil {
+			t.Fatal(err)
+		}
+		built, err := b.Build(t.Context(), w, r, "a.c")
+		if err != nil || built.Recipe.Standard != want {
+			t.Errorf("got %q (%v), want %q", built.Recipe.Standard, err, want)
+		}
 	}
 }

@@ -23,7 +23,7 @@ func csharpLanguage() Language {
 		Run:               "{dotnet} {out}/program.dll",
 		RunEnv:            DotnetEnv(),
 		Configure:         configureDotnet,
-		OtherTools:        []OtherTool{dotnetBuild(), mono()},
+		Variants:          []Variant{dotnetBuild(), mono()},
 		CompileTogether:   true,
 		FailsIfRestricted: true,
 		UniqueMainPattern: `\bstatic\s.*\bMain\s*\(`,
@@ -50,9 +50,9 @@ func hasTopLevelStatements(code string) bool {
 	return rest != "" && !strings.HasPrefix(rest, "\xff\xfe") && !csharpDeclaration.MatchString(rest)
 }
 
-func mono() OtherTool {
-	return OtherTool{
-		Name: "Mono", Adapt: withMono,
+func mono() Variant {
+	return Variant{
+		Name: "Mono", Note: otherToolNote("Mono"), Adapt: withMono, ReplacesTools: true,
 		RejectionRemark: "This machine has no .NET SDK, so Mono was used. " +
 			"Mono rejects C# that is newer than version 7, such as top-level statements and implicit usings. " +
 			"If the program has any, install the .NET SDK.",

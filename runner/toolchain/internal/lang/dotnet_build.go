@@ -16,8 +16,12 @@ import (
 
 // This file builds a program in C# with "dotnet build". A project can run any command, as a Makefile can.
 
-func dotnetBuild() OtherTool {
-	return OtherTool{Name: "dotnet build", Adapt: withDotnetBuild, ChoosesSources: true, SourceError: ": error CS"}
+func dotnetBuild() Variant {
+	const name = "dotnet build"
+	return Variant{
+		Name: name, Note: otherToolNote(name), Adapt: withDotnetBuild,
+		ReplacesTools: true, ChoosesSources: true, SourceError: ": error CS",
+	}
 }
 
 // withDotnetBuild changes the table entry of C# to use "dotnet build". The SDK's own dotnet.dll is named, so that a

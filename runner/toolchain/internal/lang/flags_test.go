@@ -22,11 +22,6 @@ func (s setting) check(t *testing.T, words ...string) {
 func withTool(name string) Language {
 	name, tool, _ := strings.Cut(name, "/")
 	l, _ := Named(name).WithVariant(tool)
-	for _, other := range l.OtherTools {
-		if other.Name == tool {
-			return other.Adapt(l)
-		}
-	}
 	return l
 }
 
@@ -165,14 +160,5 @@ func TestAToolIsFoundUnderEachOfItsUsualNames(t *testing.T) {
 	}
 	if got := NeedNamed("dotnet"); got.Probe.Parse != nil {
 		t.Error("the command dotnet is asked for an SDK, which a built program does not need")
-	}
-}
-
-func TestALoopOverATemporaryIsTriedAsCXX23AfterEachOlderStandard(t *testing.T) {
-	const code = "for (auto id : members().ids) print(id);"
-	for standard, want := range map[string]bool{"-std=c++17": true, "-std=gnu++20": true, "-std=gnu++2b": false} {
-		if got := cxxVariants()[0].MayDiffer(code, standard); got != want {
-			t.Errorf("%s: got %t, want %t", standard, got, want)
-		}
 	}
 }

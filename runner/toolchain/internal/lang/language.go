@@ -57,7 +57,9 @@ type Language struct {
 	// file written as a command.
 	ManualBuild, ManualRun string
 	// ScriptFunction is the function of the main file that the project names as its script, or "". Adapt sets it.
-	ScriptFunction    string
+	ScriptFunction string
+	// CallsScript is set if Adapt adds a call of ScriptFunction, without which the main file does nothing.
+	CallsScript       bool
 	Standards         Standards // the versions of the language to try
 	FailsIfRestricted bool      // set if the runtime cannot run at runner.LevelRestricted
 	VendoringAdvice   string    // advice on including libraries, shown if a build needs the network
@@ -78,10 +80,7 @@ type Language struct {
 	Configure func(w workspace.Dir, sources []string, tools map[string]installed.Tool) error
 	// LenientForm returns the Language to try if the same tools reject the program.
 	LenientForm func(l Language) Language
-	// OtherTools lists other ways to build the language, in the order in which they are tried if the usual tools are
-	// missing, or fail on a program.
-	OtherTools []OtherTool
-	// Variants lists other ways to build the language, under which a program may behave differently.
+	// Variants lists the other builds of the language, in the order in which they are tried.
 	Variants []Variant
 	// FindProducts is called after the build, and returns the executables or classes that could be run as
 	// {product}. A candidate with a usual name, such as main, comes first. If there are several and
@@ -128,32 +127,6 @@ type Language struct {
 	Diagnostics Diagnostics
 }
 
-// An OtherTool is another way to build a language.
-type OtherTool struct {
-	Name  string
-	Adapt func(l Language) Language // changes the language's row to use this tool
-	// ChoosesSources is set if the tool reads the project itself. It is then not tried with other sources, and its
-	// errors replace those of the usual tools if they contain SourceError.
-	ChoosesSources bool
-	SourceError    string
-	// RejectionRemark is shown if the tool rejects a program, and the usual tools are missing.
-	RejectionRemark string
-}
-
-// A Variant is a way to build a language that is tried if the usual build of a program fails a case. Unlike an
-// [OtherTool], it is kept even if the usual build passes other cases.
-type Variant struct {
-	Name  string
-	Note  string                    // tells the student that the variant was used; may be ""
-	Adapt func(l Language) Language // changes the language's row
-	// MayDiffer, if not nil, reports whether the variant can change the behavior of a program with the given code,
-	// which was built with the flags in standard.
-	MayDiffer func(code, standard string) bool
-	// IsNeeded is set if the variant accepts more programs than the usual tools. It reports whether their error
-	// message is due to that, for the program in folder. The variant's tools must then be installed.
-	IsNeeded func(output, folder string) bool
-}
-
 // Standards describes the versions of a language, such as C++17 and C++20. Defaults, ScriptFlags and
 // HostedFlags hold compiler flags that replace the placeholder {standard}.
 type Standards struct {
@@ -161,6 +134,9 @@ type Standards struct {
 	Defaults []string
 	// Stated is the standard that the program's project names, or "". It is tried before Defaults.
 	Stated string
+	// Backport is a flag that gives a program in an older standard the meaning that it has in a newer one. Every build
+	// gets it if the compiler knows it, which saves a second build in that standard.
+	Backport string
 	// Features lists the parts of the language that need flags of their own.
 	Features []Feature
 	// Lenient lists the flags to try if all others fail. They accept what an older or a newer compiler accepts by default,

@@ -45,12 +45,24 @@ func importsOwnPackage(text, dir, name string) bool {
 	})
 }
 
+// adaptPython prepares the copy of a program to run as it would if its project were installed.
+func adaptPython(l Language, w *workspace.Dir, source, origin string) (Language, error) {
+	main := filepath.Join(w.ProgramDir, source)
+	original := filepath.Join(origin, fileinfo.Relative(w.Src, main))
+	l.ScriptFunction = ScriptFunction(original)
+	if l.CallsScript {
+		if err := appendCall(main, l.ScriptFunction); err != nil {
+			return l, err
+		}
+	}
+	return asPythonModule(l, w, source, origin)
+}
+
 // asPythonModule changes l to run the main file, source, with python -m if that file is part of a package.
 // The build folder w holds a copy of the folder origin.
 func asPythonModule(l Language, w *workspace.Dir, source, origin string) (Language, error) {
 	main := filepath.Join(w.ProgramDir, source)
 	text := l.Code(fileinfo.TextOf(main))
-	l.ScriptFunction = ScriptFunction(filepath.Join(origin, fileinfo.Relative(w.Src, main)))
 	root, needed := pythonPackageRoot(main, text)
 	// If the package's root is outside the copy, the copied folder is itself the package. Copying has dropped the folder's
 	// name, so move the files into a subfolder that has it.

@@ -1,6 +1,8 @@
 package lang
 
 import (
+	"fmt"
+	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -12,7 +14,7 @@ import (
 	"isrgrade/runner/toolchain/internal/fileinfo"
 )
 
-// This file finds the function that a pyproject.toml names as the project's script.
+// This file finds and calls the function that a pyproject.toml names as the project's script.
 
 // PythonManifest is the name of a Python project's manifest.
 const PythonManifest = "pyproject.toml"
@@ -58,4 +60,30 @@ func ScriptFunction(file string) string {
 		return ""
 	}
 	return function
+}
+
+// callOfScript returns the variant for a main file that only defines the project's script, and does not call it.
+func callOfScript() Variant {
+	return Variant{
+		Name: "a call of the project's script", IsAddition: true,
+		Adapt: func(l Language) Language {
+			l.CallsScript = true
+			return l
+		},
+		MayDiffer: func(l Language, _ string) bool { return l.ScriptFunction != "" },
+	}
+}
+
+// appendCall makes the copy of a Python source call one of its functions. Its lines keep their numbers.
+func appendCall(file, function string) error {
+	source, err := os.ReadFile(file)
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(file, withCall(source, function), 0o644)
+}
+
+// withCall appends the call of a function to a Python source, which may lack its last line end.
+func withCall(source []byte, function string) []byte {
+	return fmt.Appendf(nil, "%s\nif __name__ == '__main__':\n    raise SystemExit(%s())\n", source, function)
 }

@@ -50,6 +50,7 @@ func cxxStandards() Standards {
 		Lenient:  []string{"-std=gnu++2a" + small, "-std=gnu++2b" + small + large},
 		Defaults: []string{"-std=gnu++20", "-std=gnu++2b", "-std=gnu++17", cxx26},
 		Newest:   cxx26, NewestLenient: cxx26 + small + large,
+		Backport:    keepTemporaries,
 		Features:    cxxFeatures(),
 		ScriptFlags: "-std=c++17", HostedFlags: []string{"-std=gnu++2b", "-std=gnu++2a"}, HostedStandardName: "C++23",
 		ScriptNote:     "run_tests.sh cannot build it as C++17; the hosted grader uses C++23.",
@@ -140,34 +141,33 @@ func (s Standards) MayFailWithNewer(output []byte, file string) bool {
 	return s.HostedStandardName != "" && (len(output) > 0 || s.NewKeywords != "" && regexp.MustCompile(s.NewKeywords).MatchString(code))
 }
 
-var (
-	// droppedValue matches Rust whose behavior may depend on when a temporary is dropped, which is earlier in 2024.
-	droppedValue = regexp.MustCompile(`\b(?:RefCell|Mutex|RwLock|Drop)\b|\bif\s+let\b[^{;]*\b(?:lock|stdin)\(`)
-	// temporaryInLoop matches a loop of C++ over a part of a temporary, which only C++23 keeps alive.
-	temporaryInLoop = regexp.MustCompile(`\bfor\s*\((?:[^;:]|::)*[^;:]:[^:;(){][^;(){]*[({][^;(){}]*` +
-		`(?:[({]|[)}]\s*(?:[.\[]|->))`)
-)
+// keepTemporaries makes GCC 15 and later keep the temporaries in the range of a for loop alive, as C++23 does.
+const keepTemporaries = "-frange-for-ext-temps"
 
-// newerStandard returns the variant for a standard that changes the meaning of code that matches affected. It applies
-// to a program that was built with one of the older flags.
-func newerStandard(name, flags string, affected *regexp.Regexp, older ...string) Variant {
+// newerStandard returns the variant for a standard that changes the meaning of some programs. A build that had one of
+// the flags in same has that meaning already.
+func newerStandard(name string, standards Standards, same ...string) Variant {
 	return Variant{
 		Name: name,
 		Note: "The program was built as " + name + ", because it gets fewer points in an older version.",
 		Adapt: func(l Language) Language {
-			l.Standards = Standards{Defaults: []string{flags}}
+			l.Standards = standards
 			return l
 		},
-		MayDiffer: func(code, standard string) bool {
-			return slices.Contains(older, standard) && affected.MatchString(code)
+		MayDiffer: func(_ Language, standard string) bool {
+			return !slices.ContainsFunc(same, func(flag string) bool { return strings.Contains(standard, flag) })
 		},
 	}
 }
 
 func cxxVariants() []Variant {
-	return []Variant{newerStandard("C++23", "-std=gnu++2b", temporaryInLoop, "-std=gnu++20", "-std=c++17")}
+	const cxx23 = "-std=gnu++2b"
+	standards := Standards{Defaults: []string{cxx23}, Lenient: cxxStandards().Lenient[1:]}
+	return []Variant{newerStandard("C++23", standards, cxx23, "-std=gnu++23", cxx26, keepTemporaries)}
 }
 
+// rustVariants returns the edition 2024, which drops some temporaries earlier.
 func rustVariants() []Variant {
-	return []Variant{newerStandard("Rust 2024", "--edition 2024", droppedValue, "--edition 2021", "")}
+	const edition = "--edition 2024"
+	return []Variant{newerStandard("Rust 2024", Standards{Defaults: []string{edition}}, edition)}
 }

@@ -48,24 +48,41 @@ func TestTsxIsAskedForOnlyIfItMayRunTheProgram(t *testing.T) {
 	}
 }
 
-func TestANewerStandardIsTriedOnlyIfItCanChangeTheProgram(t *testing.T) {
+func TestANewerStandardIsTriedAfterEachBuildThatLacksItsMeaning(t *testing.T) {
 	for _, test := range []struct {
-		language, standard, code string
-		want                     bool
+		language, standard string
+		want               bool
 	}{
-		{"Rust", "--edition 2021", "let seen = RefCell::new(0);", true},
-		{"Rust", "--edition 2021", "if let Some(line) = stdin().lines().next() {", true},
-		{"Rust", "--edition 2024", "let seen = RefCell::new(0);", false},
-		{"Rust", "--edition 2021", "let seen = Vec::new();", false},
-		{"C++", "-std=gnu++20", "for (const std::string& w : Line(s).words()) {", true},
-		{"C++", "-std=gnu++20", "for (auto w : first(split(s))) {", true},
-		{"C++", "-std=gnu++2b", "for (auto w : Line(s).words()) {", false},
-		{"C++", "-std=gnu++20", "for (auto w : split(s)) use(w).print();", false},
-		{"C++", "-std=gnu++20", "for (auto& r : replicas) if (r.isLate(now())) {", false},
-		{"C++", "-std=gnu++20", "for (std::size_t i = f(x).y; i < n; i++) {", false},
+		{"Rust", "--edition 2021", true},
+		{"Rust", "--edition 2018", true},
+		{"Rust", "", true},
+		{"Rust", "--edition 2024", false},
+		{"C++", "-std=gnu++20", true},
+		{"C++", "-std=c++17", true},
+		{"C++", "-std=gnu++14", true},
+		{"C++", "-std=gnu++2a -include cstdint", true},
+		{"C++", "-std=gnu++20 -frange-for-ext-temps", false},
+		{"C++", "-std=gnu++2b", false},
+		{"C++", "-std=gnu++23 -fmodules", false},
+		{"C++", "-std=gnu++26", false},
 	} {
-		if got := Named(test.language).Variants[0].MayDiffer(test.code, test.standard); got != test.want {
-			t.Errorf("%s with %s: got %v, want %v", test.code, test.standard, got, test.want)
+		l := Named(test.language)
+		if got := l.Variants[0].MayDiffer(l, test.standard); got != test.want {
+			t.Errorf("%s with %s: got %v, want %v", test.language, test.standard, got, test.want)
+		}
+	}
+}
+
+// submissions.md gives the order for C#: the direct build, "dotnet build", and then Mono.
+func TestEachBuildLeavesTheLaterOnesToTry(t *testing.T) {
+	for used, want := range map[string]string{"": "dotnet build,Mono", "dotnet build": "Mono", "Mono": ""} {
+		l, _ := Named("C#").WithVariant(used)
+		var got []string
+		for _, v := range l.Variants {
+			got = append(got, v.Name)
+		}
+		if strings.Join(got, ",") != want {
+			t.Errorf("after %q, the builds to try are %q; want %q", used, got, want)
 		}
 	}
 }

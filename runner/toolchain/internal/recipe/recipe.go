@@ -37,6 +37,8 @@ type Recipe struct {
 	Standard           string               // the flags for the language version with which the program was built
 	IncludeFolders     []refs.IncludeFolder // relative to workspace.Dir.ProgramDir
 	HiddenFlags        []string             // extra compiler flags that error messages do not show
+	// StandardFlags holds flags that go with every standard, such as [lang.Standards.Backport].
+	StandardFlags []string
 	// Library is the library of a Cargo package, if rustc builds that without Cargo.
 	Library Crate
 	// StartLevel is the number of folders between a script's own and the one in which it is meant to be started.
@@ -253,6 +255,7 @@ func (r Recipe) MainFile(folder string) string {
 // select a version of the language. The flags in extra are also passed to the compiler, but are not
 // shown to the user.
 func (r Recipe) WithStandard(standard, extra string) Recipe {
+	standard = strings.Join(append([]string{standard}, r.StandardFlags...), " ")
 	r.Language.Build = strings.Replace(r.Language.Build, "{standard}", standard, 1)
 	r.Language.ManualBuild = strings.Replace(r.Language.ManualBuild, "{standard}", standard, 1)
 	r.Standard, r.HiddenFlags = standard, strings.Fields(extra)

@@ -1,4 +1,4 @@
-package toolchain
+package lang
 
 import (
 	"slices"
