@@ -74,6 +74,9 @@ func rules(s sourceedit.Syntax) []sourceedit.Rule {
 		// `if (offset > leo) leo = offset;` becomes `leo = offset;`.
 		{Fixes: "leo-never-back", Change: "unwrap", With: []string{"$1$2"},
 			Find: `\bif *\(?OPERAND *[<>]=? *OPERAND\)?\s*(?:\{\s*` + assign + `\s*\}|` + assign + `)`},
+		// `leo = max(leo, offset);` becomes `leo = offset;`.
+		{Fixes: "leo-never-back", Find: `(= *)(?:\w+(?:\.|::))*max\((OPERAND), *(OPERAND)\)`,
+			With: []string{"$1$2", "$1$3"}},
 	}
 }
 

@@ -25,6 +25,7 @@ func TestEditsUseTheProgramsOwnNames(t *testing.T) {
 		{sourceedit.Go(), "if x := f(); x {\n\tg()\n\tl.hw = low\n}",
 			"if x := f(); x && low > l.hw { g() l.hw = low }"},
 		{sourceedit.C(), "hw = m;\nif (off >= leo) in_isr = 1;", "hw = m; if (off >= hw) in_isr = 1;"},
+		{sourceedit.CXX(), "f.leo = std::max(f.leo, offset);", "f.leo = offset;"},
 	} {
 		syntax, source, isFixed := AddTo(*test.syntax), test.wrong+"\n", false
 		for _, rule := range syntax.Rules {
