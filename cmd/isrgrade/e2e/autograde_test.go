@@ -98,6 +98,33 @@ func TestIntegrationAutogradeWritesAResultAtItsDeadline(t *testing.T) {
 	}
 }
 
+func TestIntegrationTheDeadlineCutsVisibleAndHiddenCasesAlike(t *testing.T) {
+	tier.Integration(t)
+	needTools(t, "leader.py")
+	t.Parallel()
+	folder := publicFolder(t)
+	results := filepath.Join(folder, "results.json")
+	config := writeFile(t, folder, "grading.yaml", "suites: {hidden: {seed: 7, vary: true}}\n")
+	// The visible cases alone would take longer than the deadline allows.
+	writeFile(t, filepath.Join(folder, "submission"), "leader.py", "import time\ntime.sleep(0.3)\nprint('?')\n")
+	call(t, "autograde", "--config", config, "--deadline", "15s", "--results", results, filepath.Join(folder, "submission"))
+	got := readGradescopeResults(t, results)
+	var visible, hidden int
+	for _, test := range got.Tests {
+		switch {
+		case test.Name == "a hidden case":
+			hidden++
+		case strings.Contains(test.Name, "/"):
+			visible++
+		}
+	}
+	// The first five cases run before their variations.
+	if !strings.Contains(got.Output, "ran out") || hidden > visible || visible-hidden > 5 {
+		t.Errorf("%d visible and %d hidden cases were run:\n%s", visible, hidden, got.Output)
+	}
+	t.Log(visible, hidden)
+}
+
 // The variables and the keys are those of Classroom 50's page "Advanced Autograding".
 func TestIntegrationTheClassroom50AutograderGradesACheckout(t *testing.T) {
 	tier.Integration(t)
