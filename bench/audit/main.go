@@ -90,7 +90,8 @@ func run(o options, args []string) error {
 		sets: commands["locations"].sets, defaultSets: []string{"languages", "tracks"},
 	}
 	if len(args) != 1 || commands[args[0]].audit == nil {
-		return errors.New("usage: audit [-isrgrade PATH] [-set SET] [-faults N] [-run REGEXP] [-sample N [-seed N]] claims|locations|speed|class|routes")
+		return errors.New("usage: audit [-isrgrade PATH] [-set SET] [-faults N] [-run REGEXP] [-sample N [-seed N]] " +
+			"claims|locations|speed|class|routes")
 	}
 	cmd := commands[args[0]]
 	sets := cmd.defaultSets

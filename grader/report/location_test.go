@@ -181,7 +181,8 @@ func TestAReportUsesNoNameThatItDoesNotShow(t *testing.T) {
 			func(w *strings.Builder) error { return report.WriteLines(w, r) },
 			func(w *strings.Builder) error { return report.WriteSARIF(w, r) },
 			func(w *strings.Builder) error {
-				return errors.Join(report.WriteText(w, early, options), report.WriteAfterSearch(w, early, r, false, options))
+				return errors.Join(report.WriteText(w, early, options),
+					report.WriteAfterSearch(w, early, r, false, options))
 			},
 		} {
 			text := strings.Join(strings.Fields(render(t, write)), " ")

@@ -106,8 +106,9 @@ func TestIntegrationTheDeadlineCutsVisibleAndHiddenCasesAlike(t *testing.T) {
 	results := filepath.Join(folder, "results.json")
 	config := writeFile(t, folder, "grading.yaml", "suites: {hidden: {seed: 7, vary: true}}\n")
 	// The visible cases alone would take longer than the deadline allows.
-	writeFile(t, filepath.Join(folder, "submission"), "leader.py", "import time\ntime.sleep(0.3)\nprint('?')\n")
-	call(t, "autograde", "--config", config, "--deadline", "15s", "--results", results, filepath.Join(folder, "submission"))
+	submission := filepath.Join(folder, "submission")
+	writeFile(t, submission, "leader.py", "import time\ntime.sleep(0.3)\nprint('?')\n")
+	call(t, "autograde", "--config", config, "--deadline", "15s", "--results", results, submission)
 	got := readGradescopeResults(t, results)
 	var visible, hidden int
 	for _, test := range got.Tests {
@@ -122,7 +123,6 @@ func TestIntegrationTheDeadlineCutsVisibleAndHiddenCasesAlike(t *testing.T) {
 	if !strings.Contains(got.Output, "ran out") || hidden > visible || visible-hidden > 5 {
 		t.Errorf("%d visible and %d hidden cases were run:\n%s", visible, hidden, got.Output)
 	}
-	t.Log(visible, hidden)
 }
 
 // The variables and the keys are those of Classroom 50's page "Advanced Autograding".

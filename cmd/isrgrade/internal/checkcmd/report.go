@@ -76,8 +76,8 @@ func conclude(settings checkSettings, past program.History, r *result.Result, is
 	measured.Sources = r.Sources
 	text.Since = sinceLastCheck(settings, measured, isComplete)
 	text.LastFindingIsGone = report.IsGone(settings.grader.Options.LastFinding, *r)
-	// Store this check's first finding, so that the next check can say whether it is fixed. If the program did not compile,
-	// or the check was interrupted or failed, keep the finding that is already stored.
+	// Store this check's first finding, so that the next check can say whether it is fixed. If the program did not
+	// compile, or the check was interrupted or failed, keep the finding that is already stored.
 	if isComplete && r.Build == nil && r.Verdict != result.JudgeError {
 		past.SaveFirstFinding(report.FirstFindingOf(*r))
 	}
