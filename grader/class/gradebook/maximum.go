@@ -34,8 +34,8 @@ func (s *Sheet) findMaximum(at int) (maximum, error) {
 		}
 	}
 	maximumColumn := s.list.Worksheet.MaximumColumn
-	if s.hasMaximumBeside(at) {
-		maximumColumn = at + 1
+	if own := s.maxPointsColumn(at); own >= 0 {
+		maximumColumn = own
 	}
 	var err error
 	for _, row := range s.list.Rows {
@@ -57,11 +57,25 @@ func (s *Sheet) findMaximum(at int) (maximum, error) {
 	return maximum{}, err
 }
 
-// hasMaximumBeside reports whether the next column has the maximum of this one. Gradescope calls it "Max Points" in the
-// grades of one assignment, and "Lab - Max Points" in those of the course.
-func (s *Sheet) hasMaximumBeside(at int) bool {
-	title, next := s.list.Header.Text(at), gradesheet.NormalizeTitle(s.list.Header.Text(at+1))
-	return next == "max points" || next == gradesheet.NormalizeTitle(title+" - Max Points")
+// maxPointsColumn returns the index of the column that has the maximum of the given one, or -1. Gradescope calls it
+// "Lab - Max Points" in the grades of a course, and "Max Points" in those of one assignment. That short title could
+// belong to any column, so it must be the next one, unless the given column is Gradescope's "Total Score".
+func (s *Sheet) maxPointsColumn(at int) int {
+	var titles []string
+	for _, text := range s.list.Header.Texts() {
+		titles = append(titles, gradesheet.NormalizeTitle(text))
+	}
+	title := gradesheet.NormalizeTitle(s.list.Header.Text(at))
+	if own := slices.Index(titles, title+" - max points"); own >= 0 {
+		return own
+	}
+	if title == "total score" {
+		return slices.Index(titles, "max points")
+	}
+	if at+1 < len(titles) && titles[at+1] == "max points" {
+		return at + 1
+	}
+	return -1
 }
 
 // checkPointsPossible refuses a Canvas assignment whose maximum is 0, as that of a new one is, or empty. Canvas would count

@@ -23,6 +23,8 @@ func TestAMaximumThatTheSheetStatesCounts(t *testing.T) {
 		{"Sakai without decimals", strings.Replace(sakaiLab, "10.0", "10", 1), "Lab"},
 		{"one assignment in Gradescope", gradescopeLab, "Total Score"},
 		{"a course in Gradescope", gradescopeTerm, "Lab"},
+		{"one assignment, with moved columns", "Max Points,SID,Total Score,Name\n10.0,ann,,Ann\n", "Total Score"},
+		{"a course, with moved columns", "SID,Lab - Max Points,Lab,Quiz - Max Points\nann,10.0,,100.0\n", "Lab"},
 		{"an own list", "id,Lab,Max points\nann,,10\n", "Lab"},
 	} {
 		_, err := sheetOf(t, test.sheet).fillAlone(ann, Options{Column: test.column})

@@ -36,7 +36,7 @@ func (s *Sheet) platformOf(column int) platform {
 		return canvas
 	case sakaiMaximum.MatchString(header) && s.hasTitle("student id"):
 		return sakai
-	case s.hasMaximumBeside(column) && s.hasTitle("sid"):
+	case s.maxPointsColumn(column) >= 0 && s.hasTitle("sid"):
 		return gradescope
 	}
 	return noPlatform
