@@ -22,7 +22,7 @@ import (
 func (b Grades) Class() gradeplan.ClassWork {
 	missing := LoadState(b.out).storedRoster().listed().Missing(b.run.Roster)
 	return gradeplan.ClassWork{
-		Results: b.Results, Ungraded: b.Ungraded, InOtherShards: b.InOtherShards(), Unseen: b.ungradedWork(),
+		Results: b.Results, Ungraded: b.Ungraded, InOtherShards: b.InOtherShards(), NewWork: b.ungradedWork(),
 		NoProgram: slices.Concat(b.typedNow, b.HandedInNoProgram()), Gone: b.Gone, Missing: missing,
 		AbsentID: absentIDFunc(b.run.Submissions, missing),
 		Conclude: b.Index().ConcludeWith,

@@ -141,7 +141,7 @@ func TestUnseenWorkStopsVerifyUnlessTheStudentIsExcused(t *testing.T) {
 		}
 		ann := resultOf("5", 8000)
 		got, err := sheet.verifyAlone([]assessment.Assessment{ann},
-			Options{Unseen: []decision.Work{{Author: studentsOf(ann)[0], Digest: "new files"}}})
+			Options{NewWork: []decision.Work{{Author: studentsOf(ann)[0], Digest: "new files"}}})
 		if err != nil || len(got.Differences) != want {
 			t.Errorf("%s: got %+v (%v); want %d differences", cell, got.Differences, err, want)
 		}

@@ -36,7 +36,7 @@ func TestWhomWorkThatNoRunHasSeenKeepsFromAScoreOrAZero(t *testing.T) {
 	} {
 		author := students.Student{ID: test.author, Program: test.author + ".c"}
 		work := decision.Work{Author: author, Digest: "new", IsPassedOver: test.isPassedOver}
-		got := fillWith(t, sheet, Options{ZeroMissing: true, Unseen: []decision.Work{work}}, resultOf("ann", 8000))
+		got := fillWith(t, sheet, Options{ZeroMissing: true, NewWork: []decision.Work{work}}, resultOf("ann", 8000))
 		if changesOf(got) != test.want || (got.Warnings != nil) != test.warns {
 			t.Errorf("%+v: wrote %q, with the warnings %q", test, changesOf(got), got.Warnings)
 		}
@@ -59,7 +59,7 @@ func TestAChosenSubmissionIsFilledInAlthoughAnotherIsNotGraded(t *testing.T) {
 
 func TestWorkThatWasPassedOverMayBeThatOfANamesake(t *testing.T) {
 	work := decision.Work{Author: students.Student{ID: "x", Name: "Bo Birch", Program: "x.c"}, IsPassedOver: true}
-	options := Options{Column: "Lab", ZeroMissing: true, Unseen: []decision.Work{work}}
+	options := Options{Column: "Lab", ZeroMissing: true, NewWork: []decision.Work{work}}
 	const sheet = labHeader + "Cy Birch,7,,\nBo Birch,6,,\nDi Elm,8,,\nAnn Ash,5,,\n"
 	if got := changesOf(fillWith(t, sheet, options, resultOf("5", 8000))); got != "8=0 5=80" {
 		t.Errorf("wrote %q", got)

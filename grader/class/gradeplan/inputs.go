@@ -15,8 +15,8 @@ type ClassWork struct {
 	// Ungraded has the submissions without a result, and InOtherShards the ids of those that another shard grades.
 	Ungraded      []students.Student
 	InOtherShards map[string]bool
-	// Unseen has the work that no run has graded. Its authors are held.
-	Unseen []decision.Work
+	// NewWork has the work that no run has graded. Its authors are held.
+	NewWork []decision.Work
 	// NoProgram has the students who handed in something other than a program, and Gone those whose graded submission
 	// has left the class's folder. Neither get a zero.
 	NoProgram, Gone []students.Person

@@ -23,7 +23,7 @@ type Plan struct {
 	Items []Item // in the order of Assignment.Students
 	// Doubtful has the authors of results who match no student, or whose match the instructor should check.
 	Doubtful []Author
-	// Unmatched has the work in [ClassWork.Unseen] that names no student.
+	// Unmatched has the work in [ClassWork.NewWork] that names no student.
 	Unmatched []decision.Work
 	// ReplacesAll is set if [Choices.Replace] has the word [WholeClass], and HasStudentAll if that is a student's id.
 	ReplacesAll, HasStudentAll bool

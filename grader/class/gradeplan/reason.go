@@ -27,7 +27,7 @@ const (
 
 	NotWritten        // the score has yet to be written
 	NotArrived        // it was written, and the platform still has the old grade
-	NotLasting        // it was written twice, and the platform still has the old grade
+	UndoneTwice       // it was written twice, and the platform still has the old grade
 	ArrivalUnknown    // it was written into a reopened attempt, which shows no grade
 	ExternalGrade     // isrgrade has never written a grade for the student
 	ChangedOnPlatform // the grade has changed since the score was written

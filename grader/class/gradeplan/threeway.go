@@ -47,7 +47,7 @@ func (s State) rule() rule {
 		NoBase:         {false, writeIt, NotWritten},
 		External:       {true, acceptOrReplace, ExternalGrade},
 		OursChanged:    {false, writeIt, NotWritten},
-		Reverted:       {false, acceptOrReplace, NotLasting},
+		Reverted:       {false, acceptOrReplace, UndoneTwice},
 		TheirsChanged:  {true, acceptOrReplace, ChangedOnPlatform},
 		BothChanged:    {true, replaceIt, Conflict},
 	}[s]

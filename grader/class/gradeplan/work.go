@@ -24,8 +24,8 @@ func (p *planner) assignWork() {
 			}
 		}
 	}
-	for _, work := range p.class.Unseen {
-		p.assignUnseen(work)
+	for _, work := range p.class.NewWork {
+		p.assignNewWork(work)
 	}
 	for _, person := range p.class.NoProgram {
 		for _, at := range p.exemptPerson(person) {
@@ -54,7 +54,7 @@ func (p *planner) assignResult(graded assessment.Assessment) {
 	}
 }
 
-func (p *planner) assignUnseen(work decision.Work) {
+func (p *planner) assignNewWork(work decision.Work) {
 	var authors []int
 	for _, match := range p.Directory.Match(AuthorshipOf(work.Author)) {
 		found := slices.Concat(match.Students, match.Likely)

@@ -67,7 +67,7 @@ func fixedSentence(reason gradeplan.Reason) string {
 		gradeplan.GraderFailed: "the grader failed, not the program: grade it again",
 		gradeplan.Kept:         "--keep leaves it",
 		gradeplan.NotArrived:   "the correction was written, but did not arrive",
-		gradeplan.NotLasting: "it is as before the upload, so either you skipped that or the platform undoes it, " +
+		gradeplan.UndoneTwice: "it is as before the upload, so either you skipped that or the platform undoes it, " +
 			"as a late policy does",
 		gradeplan.ExternalGrade:     "isrgrade has no record of writing that grade",
 		gradeplan.ChangedOnPlatform: "it was changed on the platform",

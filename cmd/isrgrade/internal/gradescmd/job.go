@@ -49,7 +49,7 @@ func (j *job) planSheet() error {
 	if err != nil {
 		return err
 	}
-	if err := j.findUnseen(); err != nil {
+	if err := j.findNewWork(); err != nil {
 		return err
 	}
 	if j.filled, err = j.book.FillSheet(sheet, j.options()); err != nil {
@@ -139,9 +139,9 @@ func choices(ctx *cli.Context) gradeplan.Choices {
 	}
 }
 
-// findUnseen looks for work that the last batch did not see. If that fails, it refuses only to give zeros
+// findNewWork looks for work that the last batch did not see. If that fails, it refuses only to give zeros
 // and to verify, because the other scores are those of the results either way.
-func (j *job) findUnseen() error {
+func (j *job) findNewWork() error {
 	defer j.c.DelayExit()() // an archive is unpacked into a temporary folder
 	own := []string{j.sheet}
 	// The folders of old releases have no settings, and neither has a results file that was copied elsewhere.
