@@ -131,9 +131,11 @@ func TestVariationsArePairedOnceAProgramHasProvedSlow(t *testing.T) {
 	// The cases 0 to 6 are visible, 7 is the instructor's own, and 8 to 14 are the variations.
 	suite := pairedSuite(t)
 	for name, test := range map[string]struct{ seconds, want []int }{
-		"quick":                 {[]int{1, 1, 1, 1, 1, 1, 1}, []int{0, 1, 2, 3, 4, 5, 6, 8, 9, 10, 11, 12, 13, 14, 7}},
-		"slow in the first":     {[]int{101, 1, 1, 1, 1, 1, 1}, []int{0, 1, 2, 8, 9, 10, 3, 11, 4, 12, 5, 13, 6, 14, 7}},
-		"slow in a later one":   {[]int{1, 1, 1, 1, 101, 1, 1}, []int{0, 1, 2, 3, 4, 8, 9, 10, 11, 12, 5, 13, 6, 14, 7}},
+		"quick": {[]int{1, 1, 1, 1, 1, 1, 1}, []int{0, 1, 2, 3, 4, 5, 6, 8, 9, 10, 11, 12, 13, 14, 7}},
+		"slow in the first": {[]int{101, 1, 1, 1, 1, 1, 1},
+			[]int{0, 1, 2, 8, 9, 10, 3, 11, 4, 12, 5, 13, 6, 14, 7}},
+		"slow in a later one": {[]int{1, 1, 1, 1, 101, 1, 1},
+			[]int{0, 1, 2, 3, 4, 8, 9, 10, 11, 12, 5, 13, 6, 14, 7}},
 		"cut by the deadline":   {[]int{99, 99, 99, 99, 99, 99, 99}, []int{0, 1, 2, 8, 9, 10, 3, 11, 4, 12}},
 		"quick, slow, then cut": {[]int{1, 1, 1, 240, 240, 240, 240}, []int{0, 1, 2, 3, 8, 9, 10, 11, 4, 12}},
 	} {

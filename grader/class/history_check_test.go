@@ -90,8 +90,10 @@ func (m *historyModel) checkStudent(r *rapid.T, list attention.Attention, id str
 		r.Fatalf("%s has %s points (row: %t); want %s, as in a fresh run", id, res.Score(), hasRow, want)
 	}
 	pending := now.files != "" && command.Program != m.graded[id]
-	undecided := !slices.ContainsFunc(command.seen, func(seen visibleFacts) bool { return seen.files == now.files }) && !pending
-	outdated, failed := command.order > 0 && !command.isAbout(now), now.score == string(result.JudgeError) && effect.Points == nil
+	undecided := !slices.ContainsFunc(command.seen, func(seen visibleFacts) bool { return seen.files == now.files }) &&
+		!pending
+	outdated := command.order > 0 && !command.isAbout(now)
+	failed := now.score == string(result.JudgeError) && effect.Points == nil
 	measured, err := strconv.ParseFloat(now.score, 64)
 	isLow := err == nil && measured < 30
 	for title, rule := range map[string]struct{ must, mustNot bool }{

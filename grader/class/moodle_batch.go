@@ -31,7 +31,8 @@ func UpdateMirror(ctx context.Context, out string, from mirror.Source) error {
 		if err = cmp.Or(err, state.Run.CheckMoodle(out, from.Address.String())); err != nil {
 			return err
 		}
-		earlier := mirror.Earlier{Out: out, Submissions: state.Run.Submissions, Gone: state.Run.Gone, Rows: state.Store.Rows}
+		earlier := mirror.Earlier{Out: out, Submissions: state.Run.Submissions, Gone: state.Run.Gone,
+			Rows: state.Store.Rows}
 		return mirror.Update(ctx, w.Mirror(), from, earlier)
 	})
 }
@@ -125,7 +126,8 @@ func (m *StoredState) LinkDownload(submissions []Submission, roster *Roster) err
 		if number != "" && ids[number] == "" && unlinked != "" {
 			const remedy = "give the worksheet as --roster if it has email addresses, " +
 				"or first run batch without a folder, which learns the numbers"
-			return refusal.New(remedy, "%s does not know the participant number of %q, and so cannot link this download",
+			return refusal.New(remedy,
+				"%s does not know the participant number of %q, and so cannot link this download",
 				m.out, unlinked)
 		}
 		if submission.SharedID == "" {

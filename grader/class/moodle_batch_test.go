@@ -152,8 +152,9 @@ func TestMoodleStudentsHaveTheirResultsAndVersions(t *testing.T) {
 
 func TestADownloadGetsTheIDsOfTheWebService(t *testing.T) {
 	const file = "_assignsubmission_file"
-	worksheet, err := parseRoster("grades.csv", []byte("Identifier,Full name,Email address,Status,Grade,Maximum grade\n"+
-		"Participant 9,Ada,ada@example.com,Submitted,,100\nParticipant 10,Ben,,Submitted,,100\n"))
+	worksheet, err := parseRoster("grades.csv",
+		[]byte("Identifier,Full name,Email address,Status,Grade,Maximum grade\n"+
+			"Participant 9,Ada,ada@example.com,Submitted,,100\nParticipant 10,Ben,,Submitted,,100\n"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -164,14 +165,16 @@ func TestADownloadGetsTheIDsOfTheWebService(t *testing.T) {
 		roster       *Roster
 		download, id string // id is "" if the download is refused
 	}{
-		"the number is the id":    {students.Student{ID: "9", Program: "Ada_9" + file}, false, nil, "Ada_9", "9"},
-		"the number was learned":  {students.Student{ID: "u5", Program: "Ada_9" + file}, false, nil, "Ada_9", "u5"},
-		"by email address":        {ada, false, worksheet, "Ada_9", "u5"},
-		"another student":         {ada, false, worksheet, "Ben_10", "10"},
-		"only the name fits":      {ada, false, nil, "Ada_9", ""},
-		"addresses are hidden":    {students.Student{ID: "u6", Program: "Ben_u6" + file}, false, worksheet, "Ben_10", ""},
-		"has left the course":     {ada, true, nil, "Ben_10", "10"},
-		"has only points":         {students.Student{ID: "u5", Email: "ada@example.com"}, false, worksheet, "Ada_9", "9"},
+		"the number is the id":   {students.Student{ID: "9", Program: "Ada_9" + file}, false, nil, "Ada_9", "9"},
+		"the number was learned": {students.Student{ID: "u5", Program: "Ada_9" + file}, false, nil, "Ada_9", "u5"},
+		"by email address":       {ada, false, worksheet, "Ada_9", "u5"},
+		"another student":        {ada, false, worksheet, "Ben_10", "10"},
+		"only the name fits":     {ada, false, nil, "Ada_9", ""},
+		"addresses are hidden": {students.Student{ID: "u6", Program: "Ben_u6" + file}, false, worksheet, "Ben_10",
+			""},
+		"has left the course": {ada, true, nil, "Ben_10", "10"},
+		"has only points": {students.Student{ID: "u5", Email: "ada@example.com"}, false, worksheet, "Ada_9",
+			"9"},
 		"has points, is unlinked": {students.Student{ID: "u5"}, false, worksheet, "Ada_9", ""},
 		"the default group": {students.Student{ID: "Default group", Program: "Default group" + file}, false, nil,
 			"Standardgruppe", "Default group"},

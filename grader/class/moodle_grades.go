@@ -31,7 +31,8 @@ func (b Grades) MoodleStudents(live *moodle.ClassState) (map[int64]moodlebook.Pe
 	}
 	if !b.run.IsFromMoodle {
 		remedy := "this links them, and grades only what has changed: " + suggest.Command("batch -o %s", b.out)
-		return nil, refusal.New(remedy, "the results in %s are of files, and not yet linked to the work in Moodle", b.out)
+		return nil,
+			refusal.New(remedy, "the results in %s are of files, and not yet linked to the work in Moodle", b.out)
 	}
 	byKey := map[string]students.Student{}
 	for _, submission := range b.run.Submissions {
@@ -103,7 +104,9 @@ func (b Grades) pagesToSend(tracks report.Tracks) (map[string]pages.Page, error)
 
 // RememberMoodle stores what a plan has found in Moodle, and whether its scores were converted. It stores the grades
 // only if the plan has verified them.
-func (b *Grades) RememberMoodle(book *moodlebook.Book, r moodlebook.Result, how gradeplan.Choices, tracks report.Tracks) error {
+func (b *Grades) RememberMoodle(
+	book *moodlebook.Book, r moodlebook.Result, how gradeplan.Choices, tracks report.Tracks,
+) error {
 	record := r.Record
 	record.IsPreview = !how.Verify
 	record.Last = &decision.LastSheets{SheetFlags: b.LastFlags()}

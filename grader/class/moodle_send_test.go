@@ -20,7 +20,9 @@ import (
 const saveForm = "mod_assign_submit_grading_form"
 
 // trySend does what "grades send --yes" does, and returns the plan and its verification.
-func (c mirroredClass) trySend(ctx context.Context, how gradeplan.Choices) (planned, verified moodlebook.Result, err error) {
+func (c mirroredClass) trySend(
+	ctx context.Context, how gradeplan.Choices,
+) (planned, verified moodlebook.Result, err error) {
 	c.source.Client.Backoff = time.Millisecond
 	book, err := ReadGrades(c.plan.Out)
 	if err != nil {
@@ -92,7 +94,8 @@ func points(whole int) decision.Adjustment {
 func (c mirroredClass) want(user int, want string) {
 	c.t.Helper()
 	r := c.site.Record(user)
-	if got := fmt.Sprintf("%s/%s %d %v", r.Grade, r.Gradebook, r.Attempt, slices.Sorted(maps.Keys(r.Files))); got != want {
+	if got := fmt.Sprintf("%s/%s %d %v", r.Grade, r.Gradebook, r.Attempt,
+		slices.Sorted(maps.Keys(r.Files))); got != want {
 		c.t.Errorf("user %d has %s; want %s", user, got, want)
 	}
 }
@@ -150,9 +153,10 @@ func TestWhatHappensJustBeforeAWriteStopsIt(t *testing.T) {
 		want string
 	}{
 		"a colleague types a grade": {func(c mirroredClass, ada int) { c.site.TypeGrade(ada, "55") }, "55/55 0 []"},
-		"she adds a file":           {func(c mirroredClass, ada int) { c.site.AddFeedbackFile(ada, "a.txt", "a") }, "/ 0 [a.txt]"},
-		"she overrides the grade":   {func(c mirroredClass, ada int) { c.site.Override(ada, "55") }, "/55 0 []"},
-		"the student hands in":      {func(c mirroredClass, ada int) { c.handIn(ada, "second") }, "/ 0 []"},
+		"she adds a file": {func(c mirroredClass, ada int) { c.site.AddFeedbackFile(ada, "a.txt", "a") },
+			"/ 0 [a.txt]"},
+		"she overrides the grade": {func(c mirroredClass, ada int) { c.site.Override(ada, "55") }, "/55 0 []"},
+		"the student hands in":    {func(c mirroredClass, ada int) { c.handIn(ada, "second") }, "/ 0 []"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c, ada, _ := newGradedClass(t, fakemoodle.Settings{})
@@ -257,13 +261,16 @@ func TestHowAGroupIsWritten(t *testing.T) {
 		hasArrived bool
 	}{
 		{"all get the same", 1, func(*fakemoodle.Site, int) {}, 1, both, both, true},
-		{"a grade must be left", 1, func(s *fakemoodle.Site, ben int) { s.TypeGrade(ben, "55") }, 1, both, onlyAda, false},
-		{"a comment must be left", 1, func(s *fakemoodle.Site, ben int) { s.TypeComment(ben, "Ben") }, 2, both, both, true},
+		{"a grade must be left", 1, func(s *fakemoodle.Site, ben int) { s.TypeGrade(ben, "55") }, 1, both, onlyAda,
+			false},
+		{"a comment must be left", 1, func(s *fakemoodle.Site, ben int) { s.TypeComment(ben, "Ben") }, 2, both, both,
+			true},
 		{
 			"all get the same, which reopens", 3, func(*fakemoodle.Site, int) {}, 1,
 			"100/100 1 [feedback.html]", "100/100 1 [feedback.html]", true,
 		},
-		{"the first would reopen", 3, func(s *fakemoodle.Site, ben int) { s.Override(ben, "55") }, 0, "/ 0 []", "/55 0 []", false},
+		{"the first would reopen", 3, func(s *fakemoodle.Site, ben int) { s.Override(ben, "55") }, 0, "/ 0 []",
+			"/55 0 []", false},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			c, ada, ben := newGradedClass(t, fakemoodle.Settings{Teams: true, Attempts: test.attempts})
@@ -327,7 +334,8 @@ func TestWhatTheGradebookDoesWithAGrade(t *testing.T) {
 		{"a late penalty", fakemoodle.Settings{LatePenalty: 10}, false, moodlebook.Penalized, true},
 		{"hidden grades", fakemoodle.Settings{HiddenGrades: true}, false, moodlebook.Hidden, true},
 		{"no feedback files", fakemoodle.Settings{NoFeedbackFiles: true}, false, moodlebook.NoFeedbackFiles, true},
-		{"a workflow that reopens", fakemoodle.Settings{Workflow: true, Attempts: 3}, false, moodlebook.Stranded, false},
+		{"a workflow that reopens", fakemoodle.Settings{Workflow: true, Attempts: 3}, false, moodlebook.Stranded,
+			false},
 		{"a lock on the score", fakemoodle.Settings{}, true, moodlebook.LockedAtScore, true},
 	} {
 		t.Run(test.name, func(t *testing.T) {

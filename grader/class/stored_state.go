@@ -164,7 +164,8 @@ func (m *StoredState) RestoreNames(submissions []Submission) *students.RosterGap
 			submission.Name = cmp.Or(submission.Name, person.Name)
 			return true
 		}
-		return person.Note == students.TextAlone // drop students who only typed text; AddTextSubmissions adds them again
+		// Students who only typed text are dropped, because AddTextSubmissions adds them again.
+		return person.Note == students.TextAlone
 	})
 	return &gaps
 }

@@ -31,7 +31,8 @@ func newSakaiPlatform(t *testing.T) termPlatform {
 func (p sakaiPlatform) export() []byte {
 	sheet := fmt.Appendf(nil, "Student ID;Student Name;Quiz [10];Lab [%s]\n", p.maximum)
 	for _, id := range enrolled {
-		sheet = fmt.Appendf(sheet, "%s;Test, %s;7,5;%s\n", id, termNames[id], strings.Replace(p.grades[id], ".", ",", 1))
+		sheet = fmt.Appendf(sheet, "%s;Test, %s;7,5;%s\n", id, termNames[id],
+			strings.Replace(p.grades[id], ".", ",", 1))
 	}
 	return sheet
 }

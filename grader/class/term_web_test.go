@@ -147,7 +147,8 @@ func TestSampledAGradeThatWasSentBelongsToTheNewestSubmission(t *testing.T) {
 				m.random = rand.New(rand.NewPCG(tier.SeedFrom(round), 0))
 				m.versions, m.manual, m.opened = map[int]int{}, map[int]int{}, map[int]int{}
 				for i, group := range []string{"Red", "Red", "Blue"} {
-					m.users = append(m.users, m.site.Enroll(fakemoodle.Student{First: fmt.Sprint("S", i), Group: group}))
+					m.users = append(m.users,
+						m.site.Enroll(fakemoodle.Student{First: fmt.Sprint("S", i), Group: group}))
 					m.earned[i] = earned[i].String()
 				}
 				m.play()

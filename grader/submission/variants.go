@@ -117,7 +117,9 @@ type comparison struct {
 }
 
 // prefersOther reports whether the other build does better than the best one.
-func (b builder) prefersOther(ctx context.Context, c intake.Candidate, pair comparison, failed shortfall) (bool, error) {
+func (b builder) prefersOther(
+	ctx context.Context, c intake.Candidate, pair comparison, failed shortfall,
+) (bool, error) {
 	if mayGain, err := b.mayGain(ctx, pair, failed); !mayGain || err != nil {
 		return false, err
 	}
@@ -128,7 +130,8 @@ func (b builder) prefersOther(ctx context.Context, c intake.Candidate, pair comp
 		after, err := b.trialOf(ctx, c, pair.other, false /* score */)
 		// If neither build replies, neither has points, and the question is only which failure to report. An addition
 		// has shown the program's own fault, unless the usual build ran to its end without it.
-		isOwnFault := pair.isAddition && !after.Answers && b.probe(ctx, b.runners[0], pair.best.Spec) != endsAfterReading
+		isOwnFault := pair.isAddition && !after.Answers &&
+			b.probe(ctx, b.runners[0], pair.best.Spec) != endsAfterReading
 		return after.Answers || isOwnFault, err
 	}
 	after, afterErr := b.trialOf(ctx, c, pair.other, true /* score */)
@@ -160,7 +163,9 @@ func (b builder) mayGain(ctx context.Context, pair comparison, failed shortfall)
 }
 
 // trialOf is like [builder.screen], but does not record a timeout.
-func (b builder) trialOf(ctx context.Context, c intake.Candidate, built builtProgram, score bool) (intake.Trial, error) {
+func (b builder) trialOf(
+	ctx context.Context, c intake.Candidate, built builtProgram, score bool,
+) (intake.Trial, error) {
 	b.hanging = nil
 	if !score {
 		b.first = ""

@@ -66,7 +66,8 @@ func TestIntegrationAProgramThatIsRightOnlyInANewerStandardGetsItsPoints(t *test
 	rust := "fn main() { let shared = std::rc::Rc::new(0);\nif let 1 = *shared.clone() {} else { print!(" +
 		strings.ReplaceAll(replies, "%d", "{}") + ", " + rightLEO + " * std::rc::Rc::strong_count(&shared)); }; }"
 	for name, source := range map[string]string{"main.cpp": cxx, "main.rs": rust} {
-		if got := folderGrader(t)(t, writeTree(t, map[string]string{name: source}), false); got.Verdict != result.Accepted {
+		if got := folderGrader(t)(t, writeTree(t, map[string]string{name: source}),
+			false); got.Verdict != result.Accepted {
 			t.Errorf("%s: got %s", name, got.Verdict)
 		}
 	}
@@ -118,7 +119,8 @@ func TestTheBuildWithTheMostPointsIsKeptAndATieKeepsTheFirst(t *testing.T) {
 			}
 			return misbehave("varies", 0, spec, input)
 		}}
-		got, err := g.Grade(t.Context(), []runner.Runner{r}, toolchain.Submission{Path: writeTree(t, files)}, "ada", nil)
+		got, err := g.Grade(t.Context(), []runner.Runner{r}, toolchain.Submission{Path: writeTree(t, files)}, "ada",
+			nil)
 		isCalled := strings.Contains(fmt.Sprint(got.ByHand), "m.main()")
 		if err != nil || isCalled != test.wantCalled {
 			t.Errorf("%s: the script is called: %t (%s, %v)", test.situation, isCalled, got.Verdict, err)

@@ -57,7 +57,8 @@ func TestIntegrationEveryCommandOfTheReadmeWorks(t *testing.T) {
 	site, users := startExampleMoodle(t, right, right)
 	onMoodle := guideReader{dir: t.TempDir(), moodle: site} // That route is another assignment's.
 	for line := range commandsOf(string(text)) {
-		if strings.Contains(line, "--moodle") || strings.Contains(line, "batch -o") || strings.Contains(line, "grades send") {
+		if strings.Contains(line, "--moodle") || strings.Contains(line, "batch -o") ||
+			strings.Contains(line, "grades send") {
 			onMoodle.shell(t, strings.Replace(line, "grades send", "grades send --yes", 1))
 			continue
 		}

@@ -68,7 +68,8 @@ func TestWithoutARosterANumberedCopyIsListed(t *testing.T) {
 	const note = "it may be from ada; to make it count, save it in place of that submission, and run batch"
 	check(t, []rule{
 		{"It may replace Ada's file.", given(noRoster, copyOf("ada")),
-			want("a student's | ada (1): "+note, "authors | Ada (ada): the unmatched submission ada (1) may be theirs")},
+			want("a student's | ada (1): "+note,
+				"authors | Ada (ada): the unmatched submission ada (1) may be theirs")},
 		{"It may be Ben's only file.", given(noRoster, copyOf("ben")), nil},
 		{"A roster knows better.", given(copyOf("ada")), nil},
 	})

@@ -111,7 +111,7 @@ type Notices struct {
 	Members           map[string][]students.Member // the members of each group, by the id of its submission
 	Versions          map[string]students.Version  // by the id of a submission
 	WithoutResult     []string                     // the ids of the submissions in Ungraded, and of those in other shards
-	Entries           []decision.Entry             // entries that no result gives rise to, such as a conflict of a merge
+	Entries           []decision.Entry             // entries without a result, such as a conflict of a merge
 
 	AcceptedTrack string // the instructor knows that most programs are for this other exercise
 

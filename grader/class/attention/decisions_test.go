@@ -74,7 +74,8 @@ func TestWhatIsListedAboutADecision(t *testing.T) {
 	unused := func(class *Index, _ *Summary) { class.Notices.UnusedDecisions = personBen }
 	check(t, []rule{
 		{"A bonus is not listed.", given(pointsSet(105)), nil},
-		{"A decision without a submission is listed.", given(unused), want("decisions for students without a submission | Ben")},
+		{"A decision without a submission is listed.", given(unused),
+			want("decisions for students without a submission | Ben")},
 		{"A chosen program that is not graded yet is listed.", given(notice(decision.KindPendingProgram)), want("the next batch | Ada")},
 		{"A chosen program that does not exist is listed.", given(notice(decision.KindMissingProgram)), want("not in the submission | Ada")},
 		{"A disagreement with a shard is listed.", given(notice(decision.KindConflict)), want("a shard | Ada")},

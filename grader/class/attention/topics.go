@@ -65,9 +65,11 @@ func allTopics() []topic {
 		{kind: "unfilled", ask: ofKind(decision.KindUnfilled),
 			title: "cells left unchanged", moodleTitle: "grades left unchanged"},
 		{kind: notInSheet, ask: askNotInSheet,
-			title: "submissions that are not in the sheet", moodleTitle: "submissions of students whom Moodle does not list"},
+			title:       "submissions that are not in the sheet",
+			moodleTitle: "submissions of students whom Moodle does not list"},
 		{kind: emptyRow, ask: askEmptyRow,
-			title: "students of the sheet without a submission", moodleTitle: "students in Moodle without a submission"},
+			title:       "students of the sheet without a submission",
+			moodleTitle: "students in Moodle without a submission"},
 		{kind: "match", ask: ofKind(decision.KindMatch),
 			title: "matches to check"},
 	}

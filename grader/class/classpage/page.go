@@ -196,7 +196,8 @@ func decisionViews(class []attention.Summary, people []person) []decisionView {
 	for i, submission := range class {
 		if submission.GradedScore != nil {
 			views = append(views, decisionView{
-				person: people[i], Measured: *submission.GradedScore, Final: submission.Score, Note: submission.Override,
+				person: people[i], Measured: *submission.GradedScore, Final: submission.Score,
+				Note:     submission.Override,
 				IsAbsent: submission.IsAbsent(), IsJudgeError: submission.Verdict == result.JudgeError,
 			})
 		}

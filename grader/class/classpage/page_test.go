@@ -160,7 +160,8 @@ func TestAFailureOfTheGraderIsNoZeroOnTheClassPage(t *testing.T) {
 	stages := func(score result.Points) []attention.StageScore {
 		return []attention.StageScore{{ID: "1-log", Score: score, MaxScore: 10000}}
 	}
-	right := attention.Summary{ID: "ada", Verdict: result.Accepted, Score: 10000, MaxScore: 10000, Stages: stages(10000)}
+	right := attention.Summary{ID: "ada", Verdict: result.Accepted, Score: 10000, MaxScore: 10000,
+		Stages: stages(10000)}
 	failed := attention.Summary{ID: "ben", Verdict: result.JudgeError, MaxScore: 10000, Stages: stages(0)}
 	page := indexText(t, attention.Index{Summaries: []attention.Summary{right, failed}})
 	for _, want := range []string{

@@ -12,7 +12,7 @@ type Entry struct {
 	ID             string    `json:"id"`   // the id of the submission, or of the student if there is no submission
 	Text           string    `json:"text"` // the whole line; [Entry.Saying] sets it together with its parts
 	Message        `json:"message,omitzero"`
-	Detail         string `json:"detail,omitempty"` // distinguishes the entry from the student's others of the same kind
+	Detail         string `json:"detail,omitempty"` // distinguishes a student's entries of the same kind
 	NotDismissible bool   `json:"stays,omitempty"`  // whether it stays listed whatever the instructor decides
 	// CanZero is set for a student without a submission to whom --zero-missing would give 0.
 	CanZero bool `json:"can_zero,omitempty"`

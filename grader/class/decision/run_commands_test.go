@@ -74,7 +74,8 @@ func TestWhenADeductionIsLost(t *testing.T) {
 		{
 			"that override had been removed",
 			[]event{
-				record(Record{Kind: Overridden, Adjustment: deduct10}), record(Record{Kind: Overridden}), decide(give85),
+				record(Record{Kind: Overridden, Adjustment: deduct10}), record(Record{Kind: Overridden}),
+				decide(give85),
 			},
 			false,
 		},

@@ -76,7 +76,8 @@ func TestShortCommandsWaitForEachOther(t *testing.T) {
 		commands.Go(func() { errs[i] = f.Change(decide(fmt.Sprint(i))) })
 	}
 	commands.Wait()
-	if store, err := f.decisions(storedRun{}); errors.Join(append(errs, err)...) != nil || len(store.Commands) != len(errs) {
+	if store, err := f.decisions(storedRun{}); errors.Join(append(errs, err)...) != nil ||
+		len(store.Commands) != len(errs) {
 		t.Errorf("the errors are %v, and the commands %v", errs, store.Commands)
 	}
 }

@@ -62,8 +62,10 @@ func TestOnlyTheCellsOfTheColumnChange(t *testing.T) {
 	if filling.Same != 1 || len(filling.Changes) != 1 || filling.Changes[0] != (Change{3, "501", "name of 501", "", "87.5"}) {
 		t.Errorf("Changes = %+v, Same = %d; want one of each", filling.Changes, filling.Same)
 	}
-	if !slices.Equal(unknownIn(filling), []string{"name of 777 (777)"}) || !slices.Equal(missingIn(filling), []string{"Excused (503)"}) {
-		t.Errorf("unmatched: %q and %q; want 777, and those without a submission", unknownIn(filling), missingIn(filling))
+	if !slices.Equal(unknownIn(filling), []string{"name of 777 (777)"}) ||
+		!slices.Equal(missingIn(filling), []string{"Excused (503)"}) {
+		t.Errorf("unmatched: %q and %q; want 777, and those without a submission", unknownIn(filling),
+			missingIn(filling))
 	}
 }
 
@@ -107,7 +109,8 @@ func TestEveryMemberOfAGroupGetsItsPoints(t *testing.T) {
 	group.Members = []string{"501", "502", "gone"}
 	filling := fill(t, moodleSheet, "", false, group)
 	if len(filling.Changes) != 2 || len(unknownIn(filling)) != 1 {
-		t.Errorf("Changes = %+v, Unknown = %q; want two rows, and the third member", filling.Changes, unknownIn(filling))
+		t.Errorf("Changes = %+v, Unknown = %q; want two rows, and the third member", filling.Changes,
+			unknownIn(filling))
 	}
 }
 

@@ -93,7 +93,8 @@ func (s *Sheet) checkPointsPossible(at int, results []assessment.Assessment) err
 		return s.errorAt(row.Line, fmt.Sprintf(`%q has no maximum: its "Points Possible" is empty`, title), remedy)
 	}
 	if points, isNumber := parsePoints(row.Text(at)); isNumber && points == 0 {
-		return s.errorAt(row.Line, fmt.Sprintf("the sheet gives at most 0 points and the results at most %s", want), remedy)
+		what := fmt.Sprintf("the sheet gives at most 0 points and the results at most %s", want)
+		return s.errorAt(row.Line, what, remedy)
 	}
 	return nil
 }

@@ -44,7 +44,8 @@ func TestAMaximumOfSakaiOrGradescopeMustHavePoints(t *testing.T) {
 		{strings.Replace(gradescopeLab, "10.0", "0.0", 1), "Total Score", "at most 0 points"},
 		{strings.Replace(gradescopeLab, "10.0", "", 1), "Total Score", `keep the column "Max Points"`},
 	} {
-		_, err := sheetOf(t, test.sheet).fillAlone([]assessment.Assessment{resultOf("ann", 1)}, Options{Column: test.column})
+		_, err := sheetOf(t, test.sheet).fillAlone([]assessment.Assessment{resultOf("ann", 1)},
+			Options{Column: test.column})
 		if !strings.Contains(fmt.Sprint(err), test.want) {
 			t.Errorf("%q: the error is %v; want %q", test.sheet, err, test.want)
 		}

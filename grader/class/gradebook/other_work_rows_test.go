@@ -137,7 +137,8 @@ func TestOnlyAWorksheetMakesASubmissionLate(t *testing.T) {
 		header + "Participant 5," + late + ",,100\nParticipant 6,Submitted for grading,,100\n": true,
 		"ID,Late,Grade\n5,yes,\n6,,\n": false,
 	} {
-		if got := fillWith(t, sheet, Options{}, resultsOfRows(0b011)...).Record.Statuses; (got["5"].Late != "") != want {
+		if got := fillWith(t, sheet, Options{},
+			resultsOfRows(0b011)...).Record.Statuses; (got["5"].Late != "") != want {
 			t.Errorf("%q: got %+v", sheet, got)
 		}
 	}

@@ -43,7 +43,8 @@ func TestLatenessIsReadFromMoodlesStatus(t *testing.T) {
 		{unknownHeader, "Inlämnad - Förlängd till 2 mars 2026", ""},
 	} {
 		sheet := test.header + "Participant 5,Ann Ash," + test.status + ",Lab 1 - 2 pm,,100\n"
-		if got := fillWith(t, sheet, Options{}, fromMoodle("Ann Ash", "5", 100)).Record.Statuses["5"].Late; got != test.want {
+		if got := fillWith(t, sheet, Options{},
+			fromMoodle("Ann Ash", "5", 100)).Record.Statuses["5"].Late; got != test.want {
 			t.Errorf("%q is late by %q; want %q", test.status, got, test.want)
 		}
 	}
@@ -93,7 +94,8 @@ func TestOnlyAStatusThatMeansNoSubmissionAllowsAZero(t *testing.T) {
 				sheet := header + "Participant 5,Ann Ash,\"" + status + "\",,,100\nParticipant 6,Bo Birch,Palautettu,,,100\n"
 				filling := fillWith(t, sheet, Options{ZeroMissing: true})
 				if hasZero := len(filling.Changes) == 1; hasZero != (why == "") || !strings.Contains(missingIn(filling)[0], why) {
-					t.Errorf("%q gives %+v and %q; want the reason %q", sheet, filling.Changes, missingIn(filling)[0], why)
+					t.Errorf("%q gives %+v and %q; want the reason %q", sheet, filling.Changes, missingIn(filling)[0],
+						why)
 				}
 			}
 		}

@@ -120,7 +120,8 @@ func (c *column) uploadRisks(plan gradeplan.Plan) (risks []string) {
 	if hasComments {
 		risks = append(risks, "remove the paragraphs and links from feedback comments")
 	}
-	if slices.ContainsFunc(plan.Items, func(it gradeplan.Item) bool { return it.Write == nil && it.Grade.Points != nil }) {
+	keepsPoints := func(it gradeplan.Item) bool { return it.Write == nil && it.Grade.Points != nil }
+	if slices.ContainsFunc(plan.Items, keepsPoints) {
 		risks = append(risks, "replace other students' grades by rounded or older ones")
 	}
 	if c.otherAssignments() != nil {

@@ -207,7 +207,8 @@ func TestTheAdviceForReplacingTheGradeOfAStudentWithoutAScore(t *testing.T) {
 		ungraded   []students.Student
 		want       string
 	}{
-		{"her points are undone", "75", nil, nil, ", and fill with --zero-missing to give 0, or empty the cell on the platform"},
+		{"her points are undone", "75", nil, nil,
+			", and fill with --zero-missing to give 0, or empty the cell on the platform"},
 		{"they never arrived", "", nil, nil, ""},
 		{"a grade was typed since", "60", nil, nil, "; to remove that grade, empty the cell on the platform"},
 		{"her work waits for batch", "75", nil, studentsOf(failed), ""},

@@ -61,7 +61,8 @@ func (s situation) plan(t *testing.T) gradeplan.Plan {
 	t.Helper()
 	a := gradeplan.Assignment{Max: result.Hundred, Students: []gradeplan.Student{s.ann()}, Directory: onlyAnn{}}
 	a.Features = gradeplan.Features{
-		ShowsWork: s.showsWork, HidesPenalty: s.showsWork, IsOwnList: s.ownList, MayBeSameVersion: uploaded.MayBeSameDate,
+		ShowsWork: s.showsWork, HidesPenalty: s.showsWork, IsOwnList: s.ownList,
+		MayBeSameVersion: uploaded.MayBeSameDate,
 	}
 	history := gradeplan.History{Rows: uploaded.Rows{s.knownRow()}, WasWritten: s.wasFilled}
 	history.HadPoints = map[string]bool{"5": s.hadPoints}
@@ -101,7 +102,8 @@ func (s situation) ann() gradeplan.Student {
 		IsLocked: s.locked, IsStaff: s.testStudent, IsOutdated: s.outdated,
 	}
 	ann.Status = gradeplan.Status{
-		HasNothing: s.showsWork && !s.handedIn, IsHandedIn: s.handedIn, IsReopened: s.reopened, IsLate: s.lateOnPlatform,
+		HasNothing: s.showsWork &&
+			!s.handedIn, IsHandedIn: s.handedIn, IsReopened: s.reopened, IsLate: s.lateOnPlatform,
 		NeedsGrade: s.cell == "Needs Grading", HasExtension: s.extension != "", HasChangedWork: s.changedWork,
 	}
 	ann.Grade = gradeOf(strings.TrimPrefix(s.cell, "Needs Grading"))
@@ -160,7 +162,8 @@ func (s situation) results() []assessment.Assessment {
 }
 
 func (s situation) knownRow() uploaded.Row {
-	known := uploaded.Row{Keys: []string{"5"}, IsRepeated: s.repeated, Accepted: s.accepted, LastAccepted: s.lastAccepted}
+	known := uploaded.Row{Keys: []string{"5"}, IsRepeated: s.repeated, Accepted: s.accepted,
+		LastAccepted: s.lastAccepted}
 	known.Submission = uploaded.SubmissionState{IsReopened: s.wasReopened, IsNewer: s.newerFiles}
 	for _, cell := range s.base {
 		points, isExternal := strings.CutPrefix(cell, "external ")

@@ -41,7 +41,8 @@ func (l *List) isRowOfSums(row table.Row) bool {
 
 func isTitleOfSums(text string) bool {
 	titles := []string{
-		"total", "totals", "grand total", "sum", "sums", "average", "averages", "class average", "avg", "mean", "median",
+		"total", "totals", "grand total", "sum", "sums", "average", "averages", "class average", "avg", "mean",
+		"median",
 		"summe", "gesamt", "durchschnitt", "mittelwert", "somme", "moyenne", "suma", "promedio", "totale", "totaal",
 	}
 	return slices.Contains(titles, NormalizeTitle(strings.TrimSuffix(text, ":")))

@@ -147,6 +147,7 @@ func lateText(delay time.Duration) (text string) {
 
 // dueNote says why some due dates are unknown, and what follows from that.
 func dueNote(unknown int, err error) string {
-	const text = "the due date of %s cannot be read, so isrgrade calls no new work of theirs late, and gives no zero: %v"
+	const text = "the due date of %s cannot be read, so isrgrade calls no new work of theirs late, " +
+		"and gives no zero: %v"
 	return fmt.Sprintf(text, textfmt.Plural(unknown, "student", "students"), err)
 }

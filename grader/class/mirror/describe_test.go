@@ -54,9 +54,11 @@ func TestWhatIsSaidOfAStudent(t *testing.T) {
 		"date unknown, same work": {late, nil, graded(late), facts{late: "1 hour late"}},
 		"date unknown, new work":  {late, nil, graded(work("submitted", 0, 1)), facts{mayBeLate: "2 hours late"}},
 		"nothing":                 {moodle.SubmissionRecord{}, own(0), nil, facts{isMissing: true}},
-		"nothing, has time":       {moodle.SubmissionRecord{}, own(48 * time.Hour), nil, facts{isMissing: true, noZero: true}},
-		"nothing, date unknown":   {moodle.SubmissionRecord{}, nil, nil, facts{isMissing: true, noZero: true}},
-		"only text":               {work("submitted", 0, -1), own(0), nil, facts{isMissing: true, note: students.TextAlone}},
+		"nothing, has time": {moodle.SubmissionRecord{}, own(48 * time.Hour), nil,
+			facts{isMissing: true, noZero: true}},
+		"nothing, date unknown": {moodle.SubmissionRecord{}, nil, nil, facts{isMissing: true, noZero: true}},
+		"only text": {work("submitted", 0, -1), own(0), nil,
+			facts{isMissing: true, note: students.TextAlone}},
 		"a huge file": {work("submitted", 0, 1<<30), own(0), nil,
 			facts{isMissing: true, note: "handed in more than 128 MiB, which is not downloaded"}},
 	} {
@@ -101,14 +103,17 @@ func TestIDsAndFolders(t *testing.T) {
 		earlier    students.Student
 		id, folder string
 	}{
-		"a participant":          {plain, ada, students.Student{}, "9", "Ada L_9"},
-		"without a number":       {plain, moodle.Student{UserID: 5, FullName: "Ada"}, students.Student{}, "u5", "Ada_u5"},
+		"a participant": {plain, ada, students.Student{}, "9", "Ada L_9"},
+		"without a number": {plain, moodle.Student{UserID: 5, FullName: "Ada"}, students.Student{}, "u5",
+			"Ada_u5"},
 		"got a number since":     {plain, ada, students.Student{ID: "u5", Program: "x"}, "u5", "Ada L_9"},
 		"had only points before": {plain, ada, students.Student{ID: "u5"}, "9", "Ada L_9"},
-		"blind":                  {moodle.Assignment{BlindMarking: true}, ada, students.Student{}, "9", "Participant_9"},
-		"a group":                {teams, ada, students.Student{ID: "u5", Program: "x"}, "2", "Red_2"},
-		"a blind group":          {blindTeams, ada, students.Student{}, "2", "Red_2"},
-		"the default group":      {teams, moodle.Student{UserID: 5}, students.Student{}, "Default group", "Default group"},
+		"blind": {moodle.Assignment{BlindMarking: true}, ada, students.Student{}, "9",
+			"Participant_9"},
+		"a group":       {teams, ada, students.Student{ID: "u5", Program: "x"}, "2", "Red_2"},
+		"a blind group": {blindTeams, ada, students.Student{}, "2", "Red_2"},
+		"the default group": {teams, moodle.Student{UserID: 5}, students.Student{}, "Default group",
+			"Default group"},
 		"in German": {teams, moodle.Student{UserID: 5},
 			students.Student{ID: "Standard", Program: "Standard_assignsubmission_file"}, "Standard", "Standard"},
 	} {
@@ -167,7 +172,8 @@ func TestFilesAreLinkedByNumberOrNotAtAll(t *testing.T) {
 		"another's worksheet":     {teams, students.Student{ID: "2", Program: "Red_2" + file}, "77", false},
 		"an unknown group":        {teams, students.Student{ID: "9", Program: "Red_9" + file}, "", false},
 		"another section's group": {setting{true, true}, students.Student{ID: "3", Program: "Blue_3" + file}, "", true},
-		"the default group":       {teams, students.Student{ID: "Default group", Program: "Default group" + file}, "", true},
+		"the default group": {teams, students.Student{ID: "Default group", Program: "Default group" + file}, "",
+			true},
 	} {
 		class := &moodle.ClassState{TeamSubmission: c.isTeam, IsPartial: c.isPartial, Numbers: []int64{9, 10}}
 		class.Students = []moodle.Student{{UserID: 5, FullName: "Ada", Number: 9, GroupID: 2, GroupName: "Red"}}

@@ -75,7 +75,8 @@ func rosterOf(class *moodle.ClassState, people map[int64]Person, late map[int64]
 	}
 	for _, s := range class.Students {
 		p := people[s.UserID]
-		row := []string{uploaded.ParticipantKey(p.Number), p.Name, p.FirstKey, p.User, p.Email, late[s.UserID], groupName(s)}
+		row := []string{uploaded.ParticipantKey(p.Number), p.Name, p.FirstKey, p.User, p.Email, late[s.UserID],
+			groupName(s)}
 		rows = append(rows, row[:len(rows[0])])
 	}
 	var text bytes.Buffer

@@ -121,7 +121,8 @@ func TestAFailedReplyChangesNothing(t *testing.T) {
 		"mod_assign_get_submission_status", fakemoodle.Download,
 	}
 	for _, function := range functions {
-		for _, action := range []fakemoodle.Action{fakemoodle.Drop, fakemoodle.Fail, fakemoodle.Empty, fakemoodle.Truncate} {
+		for _, action := range []fakemoodle.Action{fakemoodle.Drop, fakemoodle.Fail, fakemoodle.Empty,
+			fakemoodle.Truncate} {
 			t.Run(fmt.Sprint(function, action), func(t *testing.T) {
 				c := newCourse(t, fakemoodle.Settings{Attempts: 2})
 				ada := c.add("Ada", fakemoodle.Files{"leader.c": "old"})
@@ -178,7 +179,8 @@ func TestAStudentsNameIsNoPath(t *testing.T) {
 	long := strings.Repeat("ü", 300)
 	for _, name := range []string{"../../x", "/", `..\..`, ".", "a_6_assignsubmission_file", "\x1b\x00", long} {
 		c := newCourse(t, fakemoodle.Settings{})
-		c.HandIn(c.Enroll(fakemoodle.Student{First: name, Last: "."}), fakemoodle.Work{Files: fakemoodle.Files{"a.c": "a"}})
+		c.HandIn(c.Enroll(fakemoodle.Student{First: name, Last: "."}),
+			fakemoodle.Work{Files: fakemoodle.Files{"a.c": "a"}})
 		c.expect(1, map[string]string{"u5/a.c": "a"})
 		if beside, _ := os.ReadDir(filepath.Dir(c.dir)); len(beside) != 1 {
 			t.Errorf("%q: beside the mirror are %v", name, beside)
@@ -198,7 +200,8 @@ func TestEveryFileArrivesInsideItsFolder(t *testing.T) {
 		os.MkdirAll(folder, 0o700)
 		var files []moodle.File
 		for range rapid.IntRange(1, 5).Draw(t, "count") {
-			files = append(files, moodle.File{Folder: part.Draw(t, "folder") + "/", Name: part.Draw(t, "name"), Size: 1})
+			files = append(files,
+				moodle.File{Folder: part.Draw(t, "folder") + "/", Name: part.Draw(t, "name"), Size: 1})
 		}
 		err := writeFiles(folder, files, slices.Repeat([][]byte{{'x'}}, len(files)))
 		if err != nil || !isWhole(folder, files) || len(filesIn(top)) != len(files) {

@@ -13,9 +13,11 @@ func TestParseAddress(t *testing.T) {
 		text string
 		want Address // the zero value if it is refused
 	}{
-		"plain":              {"https://lms.example.edu" + page + "?id=7", Address{"https://lms.example.edu", 7}},
-		"in a subfolder":     {"https://example.edu/a/moodle" + page + "?id=7", Address{"https://example.edu/a/moodle", 7}},
-		"the grading table":  {" https://x.example" + page + "?action=grading&id=7#a\n", Address{"https://x.example", 7}},
+		"plain": {"https://lms.example.edu" + page + "?id=7", Address{"https://lms.example.edu", 7}},
+		"in a subfolder": {"https://example.edu/a/moodle" + page + "?id=7",
+			Address{"https://example.edu/a/moodle", 7}},
+		"the grading table": {" https://x.example" + page + "?action=grading&id=7#a\n",
+			Address{"https://x.example", 7}},
 		"another spelling":   {"HTTPS://Example.EDU:443" + page + "?id=7", Address{"https://example.edu", 7}},
 		"on loopback":        {"http://127.0.0.1:8080" + page + "?id=7", Address{"http://127.0.0.1:8080", 7}},
 		"on IPv6 loopback":   {"http://[::1]" + page + "?id=7", Address{"http://[::1]", 7}},

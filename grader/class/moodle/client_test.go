@@ -76,7 +76,8 @@ func TestErrorsOfARead(t *testing.T) {
 			if !errors.Is(err, c.want) || requests.Load() != c.requests {
 				t.Errorf("got %v after %d requests; want %v after %d", err, requests.Load(), c.want, c.requests)
 			}
-			if text := fmt.Sprintf("%v %+v", err, client); strings.Contains(text, testToken) || strings.Contains(text, "\x1b") {
+			if text := fmt.Sprintf("%v %+v", err, client); strings.Contains(text, testToken) ||
+				strings.Contains(text, "\x1b") {
 				t.Errorf("%q has the token or a control character", text)
 			}
 		})
@@ -112,9 +113,10 @@ func TestDownloadChecksTheFile(t *testing.T) {
 		"damaged":                {"int a;", cannedReply{body: "int b;", etag: "W/" + etag("int a;")}, ErrBadReply},
 		"replaced since":         {"int a;", cannedReply{body: "int ab;", etag: etag("int ab;")}, ErrFileChanged},
 		"an empty reply":         {"int a;", cannedReply{}, ErrFileChanged},
-		"removed since":          {"int a;", cannedReply{status: 404, body: `{"errorcode":"filenotfound"}`}, ErrFileChanged},
-		"an error of its size":   {errorText, cannedReply{body: errorText}, ErrToken},
-		"looks like an error":    {errorText, cannedReply{body: errorText, etag: etag(errorText)}, nil},
+		"removed since": {"int a;", cannedReply{status: 404, body: `{"errorcode":"filenotfound"}`},
+			ErrFileChanged},
+		"an error of its size": {errorText, cannedReply{body: errorText}, ErrToken},
+		"looks like an error":  {errorText, cannedReply{body: errorText, etag: etag(errorText)}, nil},
 	} {
 		t.Run(name, func(t *testing.T) {
 			client, _ := serve(t, c.reply)

@@ -39,7 +39,7 @@ type failure struct {
 }
 
 var (
-	// errAccess is what Moodle says both for a function that the service lacks, and for the first use of an expired token.
+	// errAccess is what Moodle says for a function that the service lacks, and for the first use of an expired token.
 	errAccess      = fmt.Errorf("%w", ErrServiceOff)
 	errNoRecord    = fmt.Errorf("%w", ErrRefused) // an id is unknown
 	errNoParameter = fmt.Errorf("%w", ErrRefused)

@@ -44,7 +44,8 @@ const (
 
 // IsProblem reports whether something has not arrived that should have.
 func (k NoteKind) IsProblem() bool {
-	problems := []NoteKind{PageRefused, GroupWouldReopen, ChangedMeanwhile, NotSaved, Frozen, Stranded, GradebookDiffers}
+	problems := []NoteKind{PageRefused, GroupWouldReopen, ChangedMeanwhile, NotSaved, Frozen, Stranded,
+		GradebookDiffers}
 	return slices.Contains(problems, k)
 }
 

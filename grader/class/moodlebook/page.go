@@ -36,7 +36,8 @@ func isPageName(name string) bool { return name == pageName || name == otherPage
 // uploadPage makes the draft for a write. If Moodle refuses a file, the grade goes without the page.
 func (b *Book) uploadPage(ctx context.Context, w Write) (draft, error) {
 	d, err := b.makeDraft(ctx, w)
-	if errors.Is(err, moodle.ErrTooLarge) || errors.Is(err, moodle.ErrRefused) || errors.Is(err, moodle.ErrFileChanged) {
+	if errors.Is(err, moodle.ErrTooLarge) || errors.Is(err, moodle.ErrRefused) ||
+		errors.Is(err, moodle.ErrFileChanged) {
 		b.fail(PageRefused, w, ": "+err.Error())
 		d, err = draft{}, nil
 	}

@@ -85,7 +85,8 @@ func (b *Book) canWriteOnce(members []*student) bool {
 	first := members[0]
 	differs := func(s *student) bool {
 		hasOtherState := b.Live.MarkingWorkflow && s.WorkflowState != first.WorkflowState
-		return hasOtherState || b.mayHaveUnseenFiles(s, s.Newest.Attempt) || !hasSameFeedback(s.Status.Newest, first.Status.Newest)
+		return hasOtherState || b.mayHaveUnseenFiles(s, s.Newest.Attempt) ||
+			!hasSameFeedback(s.Status.Newest, first.Status.Newest)
 	}
 	return len(members) == 1 || !slices.ContainsFunc(members, differs)
 }

@@ -17,8 +17,8 @@ const maxTries = 3
 // Sent counts the students who have got a grade, and those who have got a page.
 type Sent struct{ Grades, Pages int }
 
-// Send makes the writes of a plan, and calls progress before the first and after each. The next [Book.Plan] shows what has arrived. After an
-// error, the same plan or a new one finishes the job.
+// Send makes the writes of a plan, and calls progress before the first and after each. The next [Book.Plan] shows what
+// has arrived. After an error, the same plan or a new one finishes the job.
 func (b *Book) Send(ctx context.Context, r Result, progress func(done, all int)) (sent Sent, err error) {
 	for _, note := range r.Unsent {
 		if note.Kind == GroupWouldReopen { // A plan that only verifies does not find these.

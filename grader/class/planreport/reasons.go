@@ -140,7 +140,8 @@ func (t Terms) Explain(err error, example string) *inputfile.Error {
 		const what = "%s gives at most %s points and the results at most %s"
 		const remedy = "set points: %s in grading.yaml, which isrgrade init writes, and run batch again; " +
 			"or change the maximum on the platform, or convert with --scale"
-		return inputfile.ErrorAt(0, fmt.Sprintf(what, t.Place, e.OfPlatform, e.OfResults), fmt.Sprintf(remedy, e.OfPlatform))
+		cause := fmt.Sprintf(what, t.Place, e.OfPlatform, e.OfResults)
+		return inputfile.ErrorAt(0, cause, fmt.Sprintf(remedy, e.OfPlatform))
 	}
 	if e, ok := errors.AsType[*gradeplan.NameError](err); ok {
 		return inputfile.ErrorAt(0, t.unknownName(e), "give a student's id in "+t.Place+", such as "+example)

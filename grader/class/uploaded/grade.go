@@ -39,7 +39,7 @@ func (g Grade) Agrees(score, outOf result.Points) bool {
 
 // isNearest reports whether the grade, which must have points, is as near to points out of outOf as it can be.
 func (g Grade) isNearest(points, outOf result.Points) bool {
-	// Points that are not of 100 have been rounded already, so the grade may be closer to the exact share than they are.
+	// Points that are not of 100 are rounded already, so the grade may be closer to the exact share than they are.
 	if outOf != result.Hundred && outOf > 0 && g.Max > 0 && result.SameShare(*g.Points, g.Max, points, outOf) {
 		return true
 	}

@@ -61,7 +61,8 @@ func TestALocalCheckTriesNoModuleOfAPackageThatAnswers(t *testing.T) {
 		s.Candidates[0].Product, s.Candidates[0].Name = s.Candidates[0].Name, "package/__main__.py"
 		tester := new(testerByName)
 		got, err := s.ChooseLocal(t.Context(), tester)
-		if err != nil || strings.TrimSuffix(got.Name, "/__main__.py") != row.want || tester.runs > 1 != row.triesOthers {
+		if err != nil || strings.TrimSuffix(got.Name, "/__main__.py") != row.want ||
+			tester.runs > 1 != row.triesOthers {
 			t.Errorf("%s: got %q after %d trials, and the error %v", row.name, got.Name, tester.runs, err)
 		}
 	}

@@ -228,7 +228,8 @@ func checkNotEmpty(folder string, found class.Listing) error {
 	case len(found.Submissions) > 0:
 		return nil
 	case found.Mirror != nil:
-		return usage.Errorf("nobody has handed in a file for %q on Moodle, so there is nothing to grade", found.Mirror.Title)
+		const text = "nobody has handed in a file for %q on Moodle, so there is nothing to grade"
+		return usage.Errorf(text, found.Mirror.Title)
 	case len(found.TextSubmissions) > 0: // the students typed text into the platform instead of uploading files
 		// The message gives the first of these students as an example, under the label that the reports would use.
 		example := class.AddTextSubmissions(found.TextSubmissions[:1], nil, nil).Missing[0].Label()

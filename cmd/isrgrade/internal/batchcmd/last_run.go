@@ -128,7 +128,8 @@ func saysNothingOnGrades(cfg config.Config) bool {
 // changesRuns reports whether programs run with other cases or limits than the output folder has stored. It builds the
 // suite of the last run anew, because the digests that another release has stored cannot be compared with today's.
 func changesRuns(
-	ctx *cli.Context, cfg config.Config, state *class.StoredState, submissions []class.Submission, now submission.Grader,
+	ctx *cli.Context, cfg config.Config, state *class.StoredState, submissions []class.Submission,
+	now submission.Grader,
 ) bool {
 	last, err := setup.LastConfig(ctx.String("output"), state)
 	if err != nil { // The first releases stored no settings.

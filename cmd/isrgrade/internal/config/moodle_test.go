@@ -50,7 +50,8 @@ func TestOnlyAFileOfTheFlagConfigVouchesForItsMoodle(t *testing.T) {
 	}{
 		{"--config", Inputs{File: &named, Last: LastRun{Settings: &Config{}}}, ""},
 		{"a found file", Inputs{File: &found}, FileName},
-		{"a found file that the last run has read", Inputs{File: &found, Last: LastRun{Settings: &named, HasReadFile: true}}, FileName},
+		{"a found file that the last run has read",
+			Inputs{File: &found, Last: LastRun{Settings: &named, HasReadFile: true}}, FileName},
 		{"no file", Inputs{Last: LastRun{Settings: &named}}, "the output folder"},
 	} {
 		if got := Resolve(test.in).MoodleSource(); got != test.want {

@@ -40,8 +40,10 @@ func MoodleChanges(out io.Writer, r moodlebook.Result, book class.Grades, comman
 		l.line("%s only a new page: %s", count, textfmt.FirstFew(pagesAlone, maxNamedStudents))
 	}
 	for _, d := range r.LateDeductions {
-		if slices.ContainsFunc(r.Plan.Items, func(it gradeplan.Item) bool { return it.Key() == d.Key && it.Write != nil }) {
-			const text = "warning: %s is late, and has your deduction of %s. Moodle's late penalty comes on top of that."
+		isWritten := func(it gradeplan.Item) bool { return it.Key() == d.Key && it.Write != nil }
+		if slices.ContainsFunc(r.Plan.Items, isWritten) {
+			const text = "warning: %s is late, and has your deduction of %s. " +
+				"Moodle's late penalty comes on top of that."
 			l.line(text, d.Student, d.LateDeduction)
 			l.line("  to remove your deduction: %s", howToRemoveDeduction(book, d.ID))
 		}
@@ -77,7 +79,8 @@ func MoodleVerification(out io.Writer, r, listed moodlebook.Result, book class.G
 	differences, unmatched := splitByRow(r.Differences)
 	students := textfmt.Plural(r.Count, "student", "students")
 	news := slices.DeleteFunc(slices.Clone(differences), func(d planreport.Difference) bool {
-		return listed.HasDifference(func(old planreport.Difference) bool { return old.Key == d.Key && old.Why == d.Why })
+		isSame := func(old planreport.Difference) bool { return old.Key == d.Key && old.Why == d.Why }
+		return listed.HasDifference(isSame)
 	})
 	switch {
 	case len(differences) == 0 && !r.HasArrived():
@@ -110,7 +113,8 @@ func MoodleVerification(out io.Writer, r, listed moodlebook.Result, book class.G
 
 // adviseSending offers the command for the grades and pages that can still be sent.
 func (l differenceList) adviseSending(r moodlebook.Result, news []planreport.Difference, listed moodlebook.Result) {
-	hasGroup := slices.ContainsFunc(listed.Unsent, func(n moodlebook.Note) bool { return n.Kind == moodlebook.GroupWouldReopen })
+	isOfGroup := func(n moodlebook.Note) bool { return n.Kind == moodlebook.GroupWouldReopen }
+	hasGroup := slices.ContainsFunc(listed.Unsent, isOfGroup)
 	switch {
 	case slices.ContainsFunc(news, func(d planreport.Difference) bool { return d.CanWrite }) && !hasGroup:
 		l.offer("To send the scores", Write)
@@ -149,7 +153,8 @@ func noteTitle(kind moodlebook.NoteKind) string {
 			"that; set the workflow back to \"In marking\", and send again",
 		moodlebook.Stranded: "grades that will not reach the gradebook, because Moodle has reopened the attempt " +
 			"while it kept them back; release or reveal them, and send again",
-		moodlebook.LockedAtScore:    "locked or overridden in the gradebook, which has the final score; nothing is sent",
+		moodlebook.LockedAtScore: "locked or overridden in the gradebook, which has the final score; " +
+			"nothing is sent",
 		moodlebook.Unrevealed:       "grades that reach the gradebook once you reveal the students' identities",
 		moodlebook.Unreleased:       "grades that remain to be released in the marking workflow",
 		moodlebook.Penalized:        "grades that Moodle's late penalty has lowered",

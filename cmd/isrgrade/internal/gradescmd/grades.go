@@ -46,8 +46,9 @@ func gradesSendCommand(c *console.Console) *cli.Command {
 
 func replaceFlag() cli.Flag {
 	return &cli.StringSliceFlag{
-		Name:  "replace",
-		Usage: "write the final score of the students `ID,...` or of all, even over a grade that isrgrade did not write",
+		Name: "replace",
+		Usage: "write the final score of the students `ID,...` or of all, " +
+			"even over a grade that isrgrade did not write",
 	}
 }
 
@@ -85,7 +86,8 @@ func gradesVerifyCommand(c *console.Console) *cli.Command {
 	return &cli.Command{
 		Name:  "verify",
 		Usage: "compare Moodle or a fresh download with the final scores",
-		Description: "If the last batch has read Moodle, this command reads the grades there, unless --sheet is given.\n\n" +
+		Description: "If the last batch has read Moodle, this command reads the grades there, " +
+			"unless --sheet is given.\n\n" +
 			"After you have uploaded a filled sheet, download the sheet again " +
 			"and save it over the last one, or give it as --sheet. The command names " +
 			"each student whose cell is not the final score and, with Moodle, who has handed in again. It writes no sheet.\n\n" +

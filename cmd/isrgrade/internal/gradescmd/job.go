@@ -61,7 +61,8 @@ func (j *job) planSheet() error {
 // checkSomeRowMatches refuses a sheet in which no submission has a row. It is probably that of another assignment.
 func (j *job) checkSomeRowMatches() error {
 	plan := j.filled.Plan
-	if plan.Doubtful == nil || slices.ContainsFunc(plan.Items, func(it gradeplan.Item) bool { return it.Matched != nil }) {
+	isMatched := func(it gradeplan.Item) bool { return it.Matched != nil }
+	if plan.Doubtful == nil || slices.ContainsFunc(plan.Items, isMatched) {
 		return nil
 	}
 	const advice = "give the sheet of this assignment or, if the submissions have other ids such as GitHub's " +
@@ -106,7 +107,8 @@ func (j *job) rememberedSheet() (string, error) {
 	switch {
 	case len(paths) == 0 && j.book.IsFromMoodle():
 		send := suggest.Command("grades send --results %s", results)
-		return "", usage.Errorf("give a sheet as --sheet, or send the grades to Moodle without one: %s", textfmt.Visible(send))
+		const text = "give a sheet as --sheet, or send the grades to Moodle without one: %s"
+		return "", usage.Errorf(text, textfmt.Visible(send))
 	case len(paths) == 0:
 		return "", j.askFor("the platform's sheet, or a roster", results)
 	case len(paths) > 1:

@@ -83,7 +83,8 @@ func newMoodleJob(c *console.Console, ctx *cli.Context, book class.Grades) (*moo
 	if !ctx.IsSet("scale") {
 		j.choices.Scale = book.LastFlags().Scale
 	}
-	session, err := moodlelogin.Open(ctx.Context, c, moodlelogin.Target{Address: book.MoodleAddress(), Source: book.Folder()})
+	target := moodlelogin.Target{Address: book.MoodleAddress(), Source: book.Folder()}
+	session, err := moodlelogin.Open(ctx.Context, c, target)
 	if err != nil {
 		return nil, err
 	}
@@ -150,7 +151,8 @@ func (j *moodleJob) remember(r moodlebook.Result) error {
 	err := j.book.RememberMoodle(j.moodle, r, j.choices, config.FindTrack)
 	display.EditedCSV(j.c.Stderr, j.book.EditedCSV)
 	if err != nil {
-		return exit.ClassError(fmt.Errorf("the output folder cannot record the grades, so run the command again: %w", err))
+		const text = "the output folder cannot record the grades, so run the command again: %w"
+		return exit.ClassError(fmt.Errorf(text, err))
 	}
 	return nil
 }

@@ -25,7 +25,8 @@ func ExecutablesBelow(folder string) (map[string]time.Time, error) {
 			return nil
 		case err != nil:
 			return err
-		case entry.IsDir() && path != "." && (IsHiddenFromBuilds(entry.Name()) || entry.Name() == "CMakeFiles" || TooDeep(path)):
+		case entry.IsDir() && path != "." &&
+			(IsHiddenFromBuilds(entry.Name()) || entry.Name() == "CMakeFiles" || TooDeep(path)):
 			return fs.SkipDir
 		case !entry.Type().IsRegular() || IsLibrary(entry.Name()) || entry.Name() == graderName+ExeSuffix:
 			return nil
