@@ -142,7 +142,7 @@ lint-support: # the compilers' warnings on the Java, C and JavaScript that isrgr
 	gcc -Wall -Wextra -Werror -fsyntax-only runner/source/sourceline/support/debug.c
 	node --check runner/source/sourceline/support/loop.cjs
 	for file in runner/driver/node/*.cjs; do node --check $$file || exit 1; done
-	javac --release 8 -Xlint:all,-options -Werror -d out/.lint-java runner/driver/Driver.java
+	javac --release 8 -Xlint:all,-options -Werror -d out/.lint-java runner/driver/*.java
 	javac --release 11 -Xlint:all,-options -Werror -d out/.lint-java runner/source/sourceline/support/IsrgradeLoop.java
 
 PYTHON = $(shell git ls-files 'grader/internal/*.py' 'runner/driver/*.py' 'runner/source/*.py' 'internal/*.py' 'bench/mutants/*.py' 'cmd/isrgrade/internal/export/*.py')

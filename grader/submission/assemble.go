@@ -2,6 +2,7 @@ package submission
 
 import (
 	"path"
+	"path/filepath"
 	"runtime"
 	"slices"
 	"strings"
@@ -109,6 +110,9 @@ func (p *pipeline) withChoice(r result.Result, choice intake.Choice, prepared to
 	if choice.Product != "" && (prepared.Source == "" || len(others) == 0) {
 		graded, others = prepared.Main, lists.AppendNew(slices.Clone(prepared.Unused), others...)
 	}
+	if p.Local {
+		others = checkable(choice, prepared)
+	}
 	if len(others) > 0 || p.Local && len(p.staged.Candidates) > 1 {
 		r.Sources = []string{path.Clean(choice.Name)}
 	}
@@ -123,4 +127,12 @@ func (p *pipeline) withChoice(r result.Result, choice intake.Choice, prepared to
 		r.ChoiceDoubts = append(r.ChoiceDoubts, result.Doubt{Kind: result.DoubtChoice, Text: "its build makes programs that score differently: " + r.Chosen})
 	}
 	return r
+}
+
+// checkable returns the other programs in the user's folder that check would accept. It leaves out manifests, whose
+// main files are listed in their place, and the sources of the graded program.
+func checkable(choice intake.Choice, graded toolchain.Prepared) []string {
+	return lists.Filter(choice.Others, func(name string) bool {
+		return len(toolchain.Programs(filepath.Join(choice.Submission.Path, name))) > 0 && !graded.Uses(name)
+	})
 }

@@ -24,8 +24,10 @@ import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import javax.tools.ToolProvider;
 
 /**
@@ -169,7 +171,7 @@ public final class Driver {
     }
 
     /** Ends the driver, so that this and all later inputs get fresh processes. */
-    private static void giveUp(String reason) {
+    static void giveUp(String reason) {
         new PrintStream(new FileOutputStream(FileDescriptor.err), true).println(reason);
         Runtime.getRuntime().halt(1);
     }
@@ -194,6 +196,7 @@ public final class Driver {
     /** Loads the program's classes, and runs its main method once. */
     private static final class Run extends ClassLoader implements Runnable {
         private final String[] args;
+        private final Queue<Class<?>> loaded = new ConcurrentLinkedQueue<>();
         private int exitCode;
         private long cpuMicros;
 
@@ -223,6 +226,9 @@ public final class Driver {
             answer.write(header.getBytes(StandardCharsets.US_ASCII));
             stdout.writeTo(answer);
             stderr.writeTo(answer);
+            if (!SCREENS) {
+                IdentityHashes.checkEnums(loaded);
+            }
             return answer;
         }
 
@@ -284,7 +290,9 @@ public final class Driver {
         protected Class<?> findClass(String name) throws ClassNotFoundException {
             byte[] code = CLASSES.containsKey(name) ? CLASSES.get(name) : read(name);
             CLASSES.put(name, code);
-            return defineClass(name, code, 0, code.length);
+            Class<?> type = defineClass(name, code, 0, code.length);
+            loaded.add(type);
+            return type;
         }
 
         private byte[] read(String name) throws ClassNotFoundException {
@@ -299,7 +307,12 @@ public final class Driver {
             if (Boolean.getBoolean("isrgrade.grade")) {
                 refuse(name, text, DRAWS_ORDER);
             }
-            return code;
+            try {
+                return SCREENS ? code : new IdentityHashes(code).watched(this);
+            } catch (IOException | RuntimeException unknownFormat) {
+                giveUp("cannot read the class " + name + ": " + unknownFormat);
+                return code;
+            }
         }
 
         private static void refuse(String name, String code, String[] words) {

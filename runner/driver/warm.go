@@ -23,6 +23,9 @@ var pythonDriver string
 //go:embed Driver.java
 var javaDriver string
 
+//go:embed IdentityHashes.java
+var javaIdentityHashes string
+
 // A WarmStart prepares a server that runs a program many times without restarting the language's
 // runtime. It returns the server's command, or nil if the server cannot run this program. Package
 // runner/driver/warm describes the server's protocol.
@@ -100,7 +103,7 @@ func javaClasses(ctx context.Context, host runner.Runner, java string, program r
 		return "", err
 	}
 	cache = osfile.ForAnyCodePage(cache)
-	key := sha256.Sum256([]byte(java + "\x00" + javaDriver))
+	key := sha256.Sum256([]byte(java + "\x00" + javaDriver + javaIdentityHashes))
 	classes := filepath.Join(cache, "isrgrade", fmt.Sprintf("java-driver-%x", key[:8]))
 	if _, err := os.Stat(classes); err == nil {
 		return classes, nil
@@ -121,14 +124,17 @@ func javaClasses(ctx context.Context, host runner.Runner, java string, program r
 }
 
 func compileDriver(ctx context.Context, host runner.Runner, java string, program runner.Spec, folder string) error {
-	source := filepath.Join(folder, "Driver.java")
-	if err := os.WriteFile(source, []byte(javaDriver), 0o600); err != nil {
-		return err
-	}
 	javac := filepath.Join(filepath.Dir(java), "javac"+filepath.Ext(java))
 	spec := runner.Spec{
-		Argv: []string{javac, "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC", "-J-XX:-UsePerfData", "-proc:none", "-d", folder, source},
+		Argv: []string{javac, "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC", "-J-XX:-UsePerfData", "-proc:none", "-d", folder},
 		Env:  program.Env, Read: program.Read, Write: []string{folder},
+	}
+	for name, text := range map[string]string{"Driver.java": javaDriver, "IdentityHashes.java": javaIdentityHashes} {
+		source := filepath.Join(folder, name)
+		if err := os.WriteFile(source, []byte(text), 0o600); err != nil {
+			return err
+		}
+		spec.Argv = append(spec.Argv, source)
 	}
 	outcome, err := host.Run(ctx, spec, nil, runner.Limits{CPU: time.Minute, Wall: time.Minute})
 	if err == nil && (outcome.Ending != runner.Exited || outcome.ExitCode != 0) {

@@ -42,7 +42,7 @@ func fileCommands(w workspace.Dir, r recipe.Recipe, spec runner.Spec) ShellComma
 	}
 	folder := filepath.Join(r.OriginalDir, strings.TrimPrefix(w.ProgramDir, w.Src))
 	var sources []string
-	for _, source := range r.Sources {
+	for _, source := range r.InBuildOrder() {
 		original := filepath.Join(folder, source)
 		// There is no such original file if its copy was renamed for the compiler.
 		if !fileinfo.IsFile(original) {

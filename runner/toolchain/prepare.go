@@ -260,6 +260,7 @@ func (p *preparer) buildCopy(ctx context.Context, w workspace.Dir, r recipe.Reci
 	if r.Language, variant = r.Language.WithVariant(c.submission.Variant.name); variant.ChoosesSources {
 		c.inputs = nil
 	}
+	r = r.WithCXXModules(&w)
 	if adapt := r.Language.Adapt; adapt != nil {
 		if r.Language, err = adapt(r.Language, &w, r.Sources[0], r.OriginalDir); err != nil {
 			return err

@@ -86,7 +86,8 @@ func (s Staged) localChoice(chosen Candidate, product string) Choice {
 	choice := Choice{Candidate: chosen}
 	choice.Product = product
 	for _, other := range s.Candidates {
-		if other.Name != chosen.Name && (!other.isMinor() || other.isTestOrBackup()) {
+		isMainOfOther := other.isMinor() && other.Submission.Program.Project != "" && !other.isMainOf(chosen)
+		if other.Name != chosen.Name && (!other.isMinor() || other.isTestOrBackup() || isMainOfOther) {
 			choice.Others = lists.AppendNew(choice.Others, other.Name)
 		}
 	}

@@ -225,7 +225,7 @@ func (b Builder) runBuild(
 	if len(r.Sources) > 0 {
 		values["{main}"] = "./" + fileinfo.Relative(r.StartDir(w), values["{main}"])
 	}
-	words := Expand(r.Language.Build, values, withDotSlash(r.Sources))
+	words := Expand(r.Language.Build, values, withDotSlash(r.InBuildOrder()))
 	spec := commandInFolder(r.StartDir(w), slices.Concat(words, r.IncludeFlags("."), r.HiddenFlags))
 	spec.Env = slices.Concat(env, []string{"PATH=" + installed.SearchPath(tools)}, ReplacePlaceholders(r.Language.BuildEnv, values))
 	spec.Read = fileinfo.MinimalPaths(slices.Concat(reads, r.ReadPaths, r.BuildReadPaths, b.AllowRead, []string{w.Root}))
@@ -240,7 +240,7 @@ func (b Builder) runBuild(
 		outcome.Stderr = append(outcome.Stdout[max(0, int64(len(outcome.Stdout))-limits.Stderr):], outcome.Stderr...)
 	}
 	if outcome.Ending != runner.Exited || outcome.ExitCode != 0 {
-		shown := append(Expand(r.Language.Build, shownPlaceholders(r, tools), r.Sources), r.IncludeFlags(".")...)
+		shown := append(Expand(r.Language.Build, shownPlaceholders(r, tools), r.InBuildOrder()), r.IncludeFlags(".")...)
 		switch r.Language.Name {
 		case recipe.CMakeName:
 			outcome.Stderr = withoutGeneratedPaths(outcome.Stderr, w)

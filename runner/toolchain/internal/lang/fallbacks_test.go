@@ -1,8 +1,6 @@
 package lang
 
 import (
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -13,12 +11,11 @@ import (
 // adapted returns a language as it builds the first of the given empty files.
 func adapted(t *testing.T, l Language, files ...string) Language {
 	t.Helper()
-	root := t.TempDir()
+	texts := map[string]string{}
 	for _, name := range files {
-		if err := os.WriteFile(filepath.Join(root, name), nil, 0o644); err != nil {
-			t.Fatal(err)
-		}
+		texts[name] = ""
 	}
+	root := folderWith(t, texts)
 	l, err := l.Adapt(l, &workspace.Dir{Src: root, ProgramDir: root, Out: t.TempDir()}, files[0], root)
 	if err != nil {
 		t.Fatal(err)

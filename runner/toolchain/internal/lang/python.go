@@ -55,7 +55,11 @@ func adaptPython(l Language, w *workspace.Dir, source, origin string) (Language,
 			return l, err
 		}
 	}
-	return asPythonModule(l, w, source, origin)
+	l, err := asPythonModule(l, w, source, origin)
+	if err != nil {
+		return l, err
+	}
+	return withMetadata(l, *w, osfile.AbsPath(original))
 }
 
 // asPythonModule changes l to run the main file, source, with python -m if that file is part of a package.

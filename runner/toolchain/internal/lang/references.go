@@ -65,7 +65,8 @@ func (l Language) InModule() Language {
 
 func cReferences() References {
 	return References{
-		Extensions:         []string{".h", ".hpp", ".hh", ".hxx", ".inc"},
+		Extensions:         append([]string{".h", ".hpp", ".hh", ".hxx", ".inc"}, moduleExtensions()...),
+		Imports:            cxxImports,
 		LoadCandidates:     func(name string) []string { return []string{"include/" + name, "../include/" + name} },
 		IncludeVariable:    "CPATH",
 		DeclarationPattern: declarationOfC,

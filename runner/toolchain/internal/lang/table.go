@@ -119,7 +119,7 @@ func nativeLanguages() []Language {
 		{
 			Name:              "C++",
 			Extensions:        []string{".cpp", ".cc", ".cxx"},
-			Headers:           []string{".h", ".hpp"},
+			Headers:           append([]string{".h", ".hpp"}, moduleExtensions()...),
 			Comments:          scan.CComments(),
 			Literals:          scan.C,
 			Needs:             []installed.Need{cxxNeed()},

@@ -16,6 +16,7 @@ import (
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
 	"isrgrade/runner/toolchain/internal/recipe"
+	"isrgrade/runner/toolchain/internal/refs"
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
@@ -216,6 +217,7 @@ func (s *programSearch) addSources() {
 		}
 	}
 	var mains []Program
+	aliased := s.importedByAlias()
 	for _, name := range s.sources {
 		l, _ := lang.OfFile(name)
 		text, read := s.texts[name]
@@ -226,7 +228,8 @@ func (s *programSearch) addSources() {
 		if !fileinfo.HasContent(filepath.Join(s.root, name)) {
 			s.emptySources = append(s.emptySources, Program{Name: name})
 		} else if l.HasMain(text) && !lang.IsTest(text) {
-			mains = append(mains, Program{Name: name, Minor: !read || l.IsImportedModule(name, s.texts)})
+			isModule := l.IsImportedModule(name, s.texts) || slices.Contains(aliased, name)
+			mains = append(mains, Program{Name: name, Minor: !read || isModule})
 		}
 	}
 	s.markMinor(mains)
@@ -235,6 +238,22 @@ func (s *programSearch) addSources() {
 			s.programs = append(s.programs, program)
 		}
 	}
+}
+
+// importedByAlias returns the modules of those sources that import by a name such as "#rules". Only package.json says
+// which file that is.
+func (s *programSearch) importedByAlias() (names []string) {
+	for name, text := range s.texts {
+		l, _ := lang.OfFile(name)
+		if !l.References.UsesNodeModules || !strings.Contains(text, `"#`) && !strings.Contains(text, "'#") {
+			continue
+		}
+		root := osfile.AbsPath(s.root)
+		for _, file := range refs.LoadedBy(filepath.Join(root, name), text, root) {
+			names = append(names, fileinfo.Relative(root, file))
+		}
+	}
+	return names
 }
 
 // markMinor sets Program.Minor for two kinds of files. One is the only main file inside a project, since

@@ -37,6 +37,8 @@ type Recipe struct {
 	Standard           string               // the flags for the language version with which the program was built
 	IncludeFolders     []refs.IncludeFolder // relative to workspace.Dir.ProgramDir
 	HiddenFlags        []string             // extra compiler flags that error messages do not show
+	// ModuleUnits lists those of Sources that belong to C++ modules, each after those that it imports.
+	ModuleUnits []string
 	// StandardFlags holds flags that go with every standard, such as [lang.Standards.Backport].
 	StandardFlags []string
 	// Library is the library of a Cargo package, if rustc builds that without Cargo.
