@@ -2,10 +2,11 @@
 # Usage: install.sh FOLDER [NAME...]
 # Installs the named languages and tools of versions.txt from conda-forge, with their commands in FOLDER/bin. FOLDER
 # must be a new folder with an absolute path. If a listed version cannot be installed, the script fails.
+# A language whose line has been removed from the list is left out. The name tsx installs that tool without Node.js.
 # shellcheck disable=SC2030,SC2031 # The PATH of install_go is meant to stay in its subshell.
 set -euo pipefail
 umask 022 # Programs may run as another user.
-here=$(dirname "$0")
+here=$(cd "$(dirname "$0")" && pwd)
 folder=${1:?usage: install.sh FOLDER [NAME...]}
 shift
 [ $# -gt 0 ] || exit 0
@@ -30,22 +31,68 @@ download_micromamba() {
   chmod +x "$micromamba"
 }
 
-# create FOLDER PACKAGE... makes a conda environment.
-create() {
-  "$micromamba" create --yes --quiet --root-prefix "$scratch/conda" --override-channels --channel conda-forge \
-    --prefix "$@" </dev/null || fail "cannot install ${*:2} from conda-forge"
+# advise NAME says how to go on if a listed version cannot be had.
+advise() {
+  local line
+  line=$(awk -v name="$1" '$1 == name { print NR }' "$here/versions.txt")
+  [ -z "$line" ] || echo "install.sh: to go on without $1 $(version_of "$1"), remove line $line of" \
+    "${here##*/}/versions.txt, or write another version there" >&2
+}
+
+# conda FOLDER ARGUMENT... makes a conda environment. It writes to a log, since --quiet would hide the errors too.
+conda() {
+  "$micromamba" create --yes --root-prefix "$scratch/conda" --override-channels --channel conda-forge \
+    --prefix "$@" </dev/null >"$scratch/log" 2>&1
+}
+
+show_log() { echo "$(<"$scratch/log")" >&2; }
+
+# Other errors, such as those of the network, are no reason to change a version.
+is_unsolvable() { grep -qi 'could not solve' "$scratch/log"; }
+
+# need NAME PACKAGE... adds the packages of a language to the lists, unless they are there.
+need() {
+  local package
+  for package in "${@:2}"; do
+    [[ " ${packages[*]-} " == *" ${package%=} "* ]] || packages+=("${package%=}") owners+=("$1")
+  done
+}
+
+# install_packages installs all packages at once. If they cannot be solved, it tries each alone to name the cause.
+install_packages() {
+  local i is_named='' error
+  conda "$folder" "${packages[@]}" && return
+  error=$(<"$scratch/log")
+  is_unsolvable && for i in "${!packages[@]}"; do
+    if ! conda "$scratch/trial" --dry-run "${packages[i]}" && is_unsolvable; then
+      show_log
+      echo "install.sh: cannot install ${packages[i]} from conda-forge" >&2
+      advise "${owners[i]}"
+      is_named=yes
+    fi
+  done
+  [ -z "$is_named" ] || exit 1
+  echo "$error" >&2
+  fail "cannot install ${packages[*]} from conda-forge"
 }
 
 # conda-forge can lag behind Go's releases, but any recent Go can fetch another release and verify it.
 install_go() (
-  create "$scratch/go" go-nocgo
+  if ! conda "$scratch/go" go-nocgo; then
+    show_log
+    fail "cannot install Go from conda-forge"
+  fi
   mkdir "$scratch/module"
   cd "$scratch/module"
   unset GOROOT
   export PATH=$scratch/go/bin:$PATH GOPATH=$scratch/gopath GOMODCACHE=$scratch/modules GOCACHE=$scratch/cache
   export GOTOOLCHAIN=auto GOFLAGS=-modcacherw
   echo 'module setup' >go.mod
-  go get "go@$1" || fail "cannot fetch Go $1"
+  if ! go get "go@$1"; then
+    echo "install.sh: cannot fetch Go $1" >&2
+    advise Go
+    exit 1
+  fi
   release=go$(awk '$1 == "go" { print $2 }' go.mod)
   goroot=$(GOTOOLCHAIN=$release go env GOROOT)
   mkdir -p "$folder/bin"
@@ -61,32 +108,42 @@ install_tsx() {
 }
 
 [[ $folder == /* && ! -e $folder ]] || fail "$folder must be an absolute path that does not exist yet"
+names=()
 packages=()
+owners=() # the name in versions.txt for each of the packages
 go=
 tsx=
 for name; do
   version=$(version_of "$name")
-  case $name in
-    Python) packages+=("python=$version") ;;
-    Node.js) packages+=("nodejs=$version") tsx=tsx ;;
-    Java) packages+=("openjdk=$version") ;;
-    GCC) packages+=("gcc=$version" "gxx=$version" make) ;;
-    CMake) packages+=("cmake=$version" ninja make) ;;
-    Go) go=$version ;;
-    Rust) packages+=("rust=$version" "gcc=$(version_of GCC)") ;; # Rust links with the C compiler.
-    Maven) packages+=("maven=$version" "openjdk=$(version_of Java)") ;;
+  case $name:$version in
+    tsx:) tsx=tsx ;;
+    Python: | Node.js: | Java: | GCC: | CMake: | Go: | Rust: | Maven:)
+      echo "Leaving out $name, which has no line in versions.txt"
+      continue
+      ;;
+    Python:*) need Python "python=$version" ;;
+    Node.js:*) need Node.js "nodejs=$version" && tsx=tsx ;;
+    Java:*) need Java "openjdk=$version" ;;
+    GCC:*) need GCC "gcc=$version" "gxx=$version" make ;;
+    CMake:*) need CMake "cmake=$version" ninja make ;;
+    Go:*) go=$version ;;
+    Rust:*) need Rust "rust=$version" && need GCC "gcc=$(version_of GCC)" ;; # Rust links with the C compiler.
+    Maven:*) need Maven "maven=$version" && need Java "openjdk=$(version_of Java)" ;;
     *) fail "$name is not a name in $here/versions.txt" ;;
   esac
+  names+=("$name")
 done
+[ "${#names[@]}" -gt 0 ] || exit 0
+set -- "${names[@]}"
 
 scratch=$(mktemp -d)
 trap 'chmod -R u+w "$scratch"; rm -rf "$scratch"' EXIT
-if ! micromamba=$(command -v micromamba); then
+if [ "$*" != tsx ] && ! micromamba=$(command -v micromamba); then
   micromamba=$scratch/micromamba
   download_micromamba
 fi
 echo "Installing $* in $folder"
-[ "${#packages[@]}" -eq 0 ] || create "$folder" "${packages[@]}"
+[ "${#packages[@]}" -eq 0 ] || install_packages
 [ -z "$tsx" ] || install_tsx
 [ -z "$go" ] || install_go "$go"
 

@@ -1,16 +1,18 @@
 #!/usr/bin/env bash
 # Usage: missing.sh [FOLDER]
 # Prints each name of versions.txt that PATH does not have in the listed version. With FOLDER, it prints only those that
-# the files in that folder need.
+# the files in that folder need. It prints tsx if PATH has the listed Node.js, but lacks that tool for TypeScript.
 set -euo pipefail
 folder=${1:-}
 
-# is_needed NAME reports whether FOLDER has a file for it, outside hidden folders.
+# is_needed NAME reports whether FOLDER has a file for it, outside hidden folders. Without FOLDER, all are needed.
 is_needed() {
   local files
+  [ -n "$folder" ] || return 0
   case $1 in
     Python) files='\.py' ;;
     Node.js) files='\.[cm]?[jt]s' ;;
+    tsx) files='\.[cm]?ts' ;;
     Java) files='\.(java|jar|class)' ;;
     GCC) files='\.(c|cc|cpp|cxx)' ;;
     CMake) files='/CMakeLists\.txt' ;;
@@ -36,6 +38,10 @@ is_installed() {
 
 while IFS=$' \t\r' read -ra row; do
   [[ ${row[0]:-#} != \#* ]] || continue
-  [ -z "$folder" ] || is_needed "${row[0]}" || continue
-  is_installed "${row[@]:1}" || echo "${row[0]}"
+  is_needed "${row[0]}" || continue
+  if ! is_installed "${row[@]:1}"; then
+    echo "${row[0]}"
+  elif [ "${row[0]}" = Node.js ] && is_needed tsx && ! command -v tsx >/dev/null; then
+    echo tsx
+  fi
 done <"$(dirname "$0")/versions.txt"

@@ -1,9 +1,11 @@
 package versions
 
 import (
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -117,5 +119,47 @@ func TestInstallFailsUnlessItGetsTheListedVersion(t *testing.T) {
 		if (err != nil) != (test.wantError != "") || !strings.Contains(out, test.wantError) {
 			t.Errorf("%s: got %v, want %q in\n%s", test.name, err, test.wantError, out)
 		}
+	}
+}
+
+func TestNodeIsNotInstalledAgainForALackOfTsx(t *testing.T) {
+	m := newMachine(t)
+	m.add("node", "echo v"+Listed("Node.js").Version+".1.0")
+	for file, want := range map[string]string{"a.js": "", "a.ts": "tsx"} {
+		if got := m.missingFor(file); got != want {
+			t.Errorf("%s needs %q, want %q", file, got, want)
+		}
+	}
+	m.add("npm", `mkdir -p "$4/bin" && echo >"$4/bin/tsx" && chmod +x "$4/bin/tsx"`)
+	if out, err := m.run("install.sh", filepath.Join(t.TempDir(), "languages"), "tsx"); err != nil {
+		t.Errorf("tsx alone cannot be installed without micromamba: %v\n%s", err, out)
+	}
+}
+
+func TestInstallNamesTheVersionThatCannotBeHadAndALineWhoseRemovalHelps(t *testing.T) {
+	m, scripts := newMachine(t), filepath.Join(t.TempDir(), "languages")
+	if err := os.CopyFS(scripts, Files); err != nil {
+		t.Fatal(err)
+	}
+	install := func() (string, error) {
+		return m.run(filepath.Join(scripts, "install.sh"), filepath.Join(t.TempDir(), "new"), "Python", "Rust")
+	}
+	m.add("micromamba", "echo Download error; exit 1")
+	if out, _ := install(); !strings.Contains(out, "Download error") || strings.Contains(out, "remove") {
+		t.Errorf("without a network, the log is\n%s", out)
+	}
+	m.add("python3", "echo Python "+Listed("Python").Version)
+	m.add("micromamba", `case "$*" in *rust=*) echo Could not solve: it does not exist; exit 1;; esac`)
+	lines := strings.Split(list, "\n")
+	at := slices.IndexFunc(lines, func(line string) bool { return strings.HasPrefix(line, "Rust ") })
+	want := fmt.Sprintf("it does not exist\ninstall.sh: cannot install rust=%s from conda-forge\n"+
+		"install.sh: to go on without %v, remove line %d of languages/versions.txt",
+		Listed("Rust").Version, Listed("Rust"), at+1)
+	if out, err := install(); err == nil || !strings.Contains(out, want) || strings.Contains(out, "python=") {
+		t.Errorf("got %v, want %q in\n%s", err, want, out)
+	}
+	m.write(filepath.Join(scripts, "versions.txt"), strings.Join(slices.Delete(lines, at, at+1), "\n"))
+	if out, err := install(); err != nil {
+		t.Errorf("the advice does not help: %v\n%s", err, out)
 	}
 }

@@ -31,14 +31,14 @@ func (d Destination) changeZip(written []File, removed []string) error {
 	if slices.ContainsFunc(written, File.IsSecret) {
 		archive.Mode = secretModeAt(d.Path)
 	}
-	if err := os.MkdirAll(filepath.Dir(d.Path), 0o755); err != nil {
-		return usage.Errorf("%s: cannot make the folder: %w", filepath.Dir(d.Path), err)
-	}
 	return d.Inputs.Replace(d.Path, archive.Data, archive.Mode)
 }
 
 // change writes and removes files of the folder or zip file, either all or none.
 func (d Destination) change(written []File, removed []string) error {
+	if err := d.makeFolder(slices.ContainsFunc(written, File.IsSecret)); err != nil {
+		return err
+	}
 	if isZip(d.Path) {
 		return d.changeZip(written, removed)
 	}
@@ -49,10 +49,21 @@ func (d Destination) change(written []File, removed []string) error {
 		}
 		files = append(files, outfile.File{Name: file.Name, Data: file.Data, Mode: file.Mode})
 	}
-	if slices.ContainsFunc(written, File.IsSecret) {
-		if err := osfile.MakePrivateFolder(d.Path); err != nil {
-			return usage.Errorf("%s: cannot make the folder: %w", d.Path, err)
-		}
-	}
 	return d.Inputs.ChangeFolder(d.Path, files, removed)
+}
+
+// makeFolder makes the folder of a zip file, or the private folder of an export with secrets.
+func (d Destination) makeFolder(isSecret bool) (err error) {
+	folder := d.Path
+	switch {
+	case isZip(d.Path):
+		folder = filepath.Dir(d.Path)
+		err = os.MkdirAll(folder, 0o755)
+	case isSecret:
+		err = osfile.MakePrivateFolder(folder)
+	}
+	if err != nil {
+		return usage.Errorf("%s: cannot make the folder: %w", folder, err)
+	}
+	return nil
 }

@@ -7,10 +7,13 @@ import (
 	"bytes"
 	"io/fs"
 	"os"
+	"slices"
 	"strings"
 	"time"
 
+	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/internal/gitignore"
 )
 
 // File is one file of an export.
@@ -42,7 +45,9 @@ func CheckNew(destination string) error {
 	if info, _ := os.Stat(destination); err == nil && (isZip(destination) || info == nil || !info.IsDir()) {
 		return usage.Errorf("%s already exists; give another name", destination)
 	}
-	if entries, _ := os.ReadDir(destination); len(entries) > 0 {
+	// An export that was killed before its first file was in place has left only these.
+	isLeftover := func(entry fs.DirEntry) bool { return entry.Name() == gitignore.Name || entry.Name() == outfile.Scratch }
+	if entries, _ := os.ReadDir(destination); len(slices.DeleteFunc(entries, isLeftover)) > 0 {
 		return usage.Errorf("%s is not empty; give a new folder", destination)
 	}
 	return nil

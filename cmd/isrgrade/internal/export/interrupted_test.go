@@ -4,8 +4,10 @@ import (
 	"errors"
 	"maps"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"slices"
+	"strings"
 	"sync"
 	"testing"
 
@@ -71,5 +73,37 @@ func TestUpdatesAtTheSameTimeTakeTurns(t *testing.T) {
 			})
 		}
 		updates.Wait()
+	}
+}
+
+// The export fails at its first file, where a killed one might have stopped.
+func TestGitIgnoresASecretAndItsTemporaryFileBeforeEitherIsWritten(t *testing.T) {
+	if _, err := exec.LookPath("git"); err != nil {
+		t.Skip("needs git")
+	}
+	for name, leftovers := range map[string][]string{
+		"a.zip":  {"a.zip", ".a.zip1234567"},
+		"folder": {"folder/grading.yaml", "folder/" + outfile.Staged("grading.yaml")},
+	} {
+		root := t.TempDir()
+		d, err := OpenDestination(filepath.Join(root, name), GradescopeKind)
+		if err != nil {
+			t.Fatal(err)
+		}
+		files := []File{{Name: "grading.yaml", Mode: SecretMode}, {Name: "grading.yaml/a"}}
+		if isZip(name) {
+			files[1].Name = strings.Repeat("a", 1<<16)
+		}
+		if _, err := d.Write(files, nil, false /* update */); err == nil {
+			t.Fatalf("%s: the export has not failed", name)
+		}
+		_ = exec.Command("git", "init", root).Run() // check-ignore fails without it
+		out, err := exec.Command("git", append([]string{"-C", root, "check-ignore"}, leftovers...)...).Output()
+		if !slices.Equal(strings.Fields(string(out)), leftovers) {
+			t.Errorf("Git ignores %q (%v), want %q", out, err, leftovers)
+		}
+		if err := CheckNew(d.Path); err != nil {
+			t.Errorf("the export cannot be repeated: %v", err)
+		}
 	}
 }

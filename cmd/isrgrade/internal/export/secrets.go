@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/internal/gitignore"
 	"isrgrade/internal/lists"
@@ -38,8 +39,15 @@ func IgnoreInGit(secret string) ([]string, error) {
 	return ignoreInGit(filepath.Dir(secret), []string{filepath.Base(secret)})
 }
 
-// IgnoreSecretsInGit is like [IgnoreInGit], for an export with secret files that has been written.
-func (d Destination) IgnoreSecretsInGit(files []File) ([]string, error) {
+// ignoreSecretsInGit is like [IgnoreInGit], for an export that is about to be written, and for its temporary files,
+// which a killed process leaves behind. It does nothing if none of the files is secret.
+func (d Destination) ignoreSecretsInGit(files []File) ([]string, error) {
+	if !slices.ContainsFunc(files, File.IsSecret) {
+		return nil, nil
+	}
+	if err := d.makeFolder(true /* isSecret */); err != nil {
+		return nil, err
+	}
 	var names []string
 	for _, file := range files {
 		if top, _, _ := strings.Cut(file.Name, "/"); file.IsSecret() {
@@ -52,20 +60,21 @@ func (d Destination) IgnoreSecretsInGit(files []File) ([]string, error) {
 		if slices.Contains(names, exportedConfig) && !osfile.Exists(filepath.Join(dir, exportedConfig)) {
 			ignored = append(ignored, exportedConfig)
 		}
-		return ignoreInGit(dir, ignored)
+		return ignoreInGit(dir, ignored, gitignore.Pattern("."+ignored[0])+"[0-9]*")
 	}
 	// The record names the hidden cases, and the export's README.md has the user pack the folder into autograder.zip.
-	return ignoreInGit(d.Path, slices.Concat(names, []string{RecordName, "autograder.zip"}))
+	return ignoreInGit(d.Path, slices.Concat(names, []string{RecordName, "autograder.zip"}), gitignore.Pattern(outfile.Scratch))
 }
 
-func ignoreInGit(dir string, names []string) ([]string, error) {
+// ignoreInGit adds names to the .gitignore of dir, and the patterns for temporary files, which no message mentions.
+func ignoreInGit(dir string, names []string, temporary ...string) ([]string, error) {
 	var patterns []string
 	for _, name := range names {
 		patterns = append(patterns, gitignore.Pattern(name))
 	}
 	secrets := textfmt.Visible(strings.Join(names, ", "))
 	list := textfmt.Visible(filepath.Join(dir, gitignore.Name))
-	isChanged, err := gitignore.Add(dir, patterns...)
+	isChanged, err := gitignore.Add(dir, append(patterns, temporary...)...)
 	inRepository := gitignore.InRepository(dir)
 	if err != nil && inRepository {
 		const format = "cannot add %s to %s: %w; make that a file that you can write, or work outside the repository"

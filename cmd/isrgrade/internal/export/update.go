@@ -21,10 +21,12 @@ type Changes struct {
 	Foreign   []string
 	WasNew    bool // the destination had no export of this kind
 	HadRecord bool
+	GitNotes  []string // what was done to keep the export's secrets out of Git
 }
 
 // Write exports files, and records the given flags. Unless update is set, it only adds files. An update also replaces and removes
-// files, if they are as an earlier export wrote them. After an error, the destination is as before.
+// files, if they are as an earlier export wrote them. After an error, the destination is as before, apart from the
+// .gitignore, which covers every secret before that is written.
 func (d Destination) Write(files []File, flags map[string]string, update bool) (Changes, error) {
 	if err := d.CheckFree(files, update); err != nil {
 		return Changes{}, err
@@ -42,6 +44,10 @@ func (d Destination) Write(files []File, flags map[string]string, update bool) (
 	}
 	next := d.nextRecord(states, rules, flags)
 	next.Withdrawn = d.withdrawnAfter(files)
+	var err error
+	if changes.GitNotes, err = d.ignoreSecretsInGit(files); err != nil {
+		return Changes{}, err
+	}
 	return changes, d.apply(changes.Plan, files, next)
 }
 

@@ -85,7 +85,7 @@ func writeExport(
 	if err != nil {
 		return fmt.Errorf("%s is written, but Git would commit secrets: %w", d.Path, err)
 	}
-	c.PrintNotes(append(assignment.Notes, secrecyNotes...))
+	c.PrintNotes(slices.Concat(assignment.Notes, secrecyNotes, changes.GitNotes))
 	fmt.Fprintln(c.Stderr, assignment.PointsLine())
 	isUpdate := ctx.Bool("update") && !changes.WasNew
 	display.ExportChanges(c.Stderr, changes, isUpdate)
@@ -160,12 +160,11 @@ func updateNotes(ctx *cli.Context, d export.Destination) (notes []string) {
 	return notes
 }
 
-// protectSecrets makes Git ignore an export that reveals the hidden cases, and the instructor's secret files in a
-// template repository. It returns notes that say so.
+// protectSecrets returns a warning if an export reveals the hidden cases. Otherwise it makes Git ignore the
+// instructor's secret files in a template repository, and returns notes that say so.
 func protectSecrets(d export.Destination, assignment export.Assignment, files []export.File) ([]string, error) {
 	if slices.ContainsFunc(files, export.File.IsSecret) {
-		notes, err := d.IgnoreSecretsInGit(files)
-		return append([]string{d.Path + " reveals the hidden cases, so keep it from students."}, notes...), err
+		return []string{d.Path + " reveals the hidden cases, so keep it from students."}, nil
 	}
 	var notes []string
 	for _, secret := range assignment.Secrets(filepath.Join(d.Path, config.FileName)) {

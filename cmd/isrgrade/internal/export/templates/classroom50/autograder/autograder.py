@@ -35,7 +35,8 @@ def install_languages(submission: Path, folder: Path) -> None:
         missing = subprocess.check_output(["bash", scripts / "missing.sh", submission], text=True)
         subprocess.check_call(["bash", scripts / "install.sh", folder, *missing.split()])
     except subprocess.CalledProcessError:
-        sys.exit("Nothing was graded: the program's language could not be installed. Submit again later.")
+        sys.exit("Nothing was graded: the program's language could not be installed, for the reason above. "
+                 "Submit again later, and tell your instructor if it stays so.")
     os.environ["PATH"] = f"{folder / 'bin'}{os.pathsep}{os.environ['PATH']}"
 
 
@@ -44,7 +45,9 @@ def main() -> int:
     for name in ("result.json", "release-body.md"):
         Path(name).unlink(missing_ok=True)
     data = read_executable()
-    with tempfile.TemporaryDirectory() as folder:
+    with tempfile.TemporaryDirectory() as folder, tempfile.TemporaryDirectory() as tools:
+        # As root at the level limits, isrgrade runs programs as another user, who must reach the languages.
+        os.chmod(tools, 0o755)
         executable = Path(folder, "isrgrade")
         executable.write_bytes(data)
         executable.chmod(0o755)
@@ -52,7 +55,7 @@ def main() -> int:
         submission = Path(folder, "submission")
         shutil.copytree(".", submission, symlinks=True,
                         ignore=lambda parent, _: ["isrgrade", ".git"] if parent == "." else [])
-        install_languages(submission, Path(folder, "languages"))
+        install_languages(submission, Path(tools, "languages"))
         config = Path(__file__).with_name("grading.yaml")
         return subprocess.call([executable, "autograde", "--platform", "classroom50", "--config", config,
                                 "--deadline", DEADLINE, "--results", "result.json", submission])
