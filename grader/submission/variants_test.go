@@ -66,8 +66,8 @@ func TestIntegrationAProgramThatIsRightOnlyInANewerStandardGetsItsPoints(t *test
 	rust := "fn main() { let shared = std::rc::Rc::new(0);\nif let 1 = *shared.clone() {} else { print!(" +
 		strings.ReplaceAll(replies, "%d", "{}") + ", " + rightLEO + " * std::rc::Rc::strong_count(&shared)); }; }"
 	for name, source := range map[string]string{"main.cpp": cxx, "main.rs": rust} {
-		if got := folderGrader(t)(t, writeTree(t, map[string]string{name: source}),
-			false); got.Verdict != result.Accepted {
+		got := folderGrader(t)(t, writeTree(t, map[string]string{name: source}), false)
+		if got.Verdict != result.Accepted {
 			t.Errorf("%s: got %s", name, got.Verdict)
 		}
 	}

@@ -119,8 +119,8 @@ func TestAVariantIsTriedOnlyIfItCanChangeTheOutput(t *testing.T) {
 	if got := builtFrom(t, "TypeScript", "main.ts", nil).Variants(); len(got) != 1 {
 		t.Errorf("TypeScript has the variants %q, want tsx", got)
 	}
-	if command := (Prepared{}); command.Variants() != nil || command.NeedsVariant(Variant{}, nil) ||
-		command.HasDebugBuild() {
+	var command Prepared
+	if command.Variants() != nil || command.NeedsVariant(Variant{}, nil) || command.HasDebugBuild() {
 		t.Error("a command has another build")
 	}
 }
@@ -293,8 +293,7 @@ func TestWhichErrorIsReportedIfNoBuildSucceeds(t *testing.T) {
 		usual, other error
 		wantOther    bool
 	}{
-		{"the project's own build finds an error in a source", tools[0], rejection("a"), rejection("a: error CS1"),
-			true},
+		{"dotnet build finds an error in a source", tools[0], rejection("a"), rejection("a: error CS1"), true},
 		{"it fails for another reason", tools[0], rejection("a"), rejection("error NU1101"), false},
 		{"Mono rejects it too", tools[1], rejection("a"), rejection("a: error CS1"), false},
 		{"only Mono is installed", tools[1], new(UsageError), rejection("a"), true},

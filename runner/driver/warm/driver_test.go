@@ -225,10 +225,12 @@ func TestIntegrationJavaRunsBehaveLikeFreshProcesses(t *testing.T) {
 		{"IdentityInRecord", `record R(Main m) {} new HashSet<>(List.of(new R(new Main())));`, 0},
 		{"IdentityOfEnum", `enum Op { A } new HashSet<>(List.of(Op.A));`, 0},
 		{"IdentityOfArray", `var s = new HashSet<long[]>(); s.add(new long[1]); for (var a : s) a[0]++;`, 0},
-		{"IdentityOfSuper", `new HashSet<>(List.of(new Main() { public int hashCode() { return super.hashCode(); } }));`, 0},
-		{"HashByValue", `record R(long id) {} enum Op { A } var m = new HashMap<R, Main>(); m.put(new R(1L << 40), new Main());` +
-			`Main own = new Main() { public int hashCode() { return 7; } };` +
-			`switch (Op.valueOf("A")) { case A -> IO.println(m.keySet() + " " + new HashSet<>(List.of(own)).size()); }`, 2},
+		{"IdentityOfSuper", `new HashSet<>(List.of(new Main() {` +
+			`public int hashCode() { return super.hashCode(); } }));`, 0},
+		{"HashByValue", `record R(long id) {} enum Op { A } var m = new HashMap<R, Main>();` +
+			`m.put(new R(1L << 40), new Main()); Main own = new Main() { public int hashCode() { return 7; } };` +
+			`switch (Op.valueOf("A")) { case A -> IO.println(m.keySet() + " " +` +
+			`new HashSet<>(List.of(own)).size()); }`, 2},
 		{"UnreadRest", `IO.println(IO.readln("> ")); IO.print(++count);`, 2},
 		{"UnreadAtFirst", `if (System.in.available() > 4) { IO.println(IO.readln()); IO.println(IO.readln()); }`, 2},
 		{"TwoReaders", `IO.println(IO.readln() + new Scanner(System.in).hasNext());`, 2},

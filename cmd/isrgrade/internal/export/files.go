@@ -46,7 +46,9 @@ func CheckNew(destination string) error {
 		return usage.Errorf("%s already exists; give another name", destination)
 	}
 	// An export that was killed before its first file was in place has left only these.
-	isLeftover := func(entry fs.DirEntry) bool { return entry.Name() == gitignore.Name || entry.Name() == outfile.Scratch }
+	isLeftover := func(entry fs.DirEntry) bool {
+		return entry.Name() == gitignore.Name || entry.Name() == outfile.Scratch
+	}
 	if entries, _ := os.ReadDir(destination); len(slices.DeleteFunc(entries, isLeftover)) > 0 {
 		return usage.Errorf("%s is not empty; give a new folder", destination)
 	}

@@ -63,7 +63,8 @@ func (d Destination) ignoreSecretsInGit(files []File) ([]string, error) {
 		return ignoreInGit(dir, ignored, gitignore.Pattern("."+ignored[0])+"[0-9]*")
 	}
 	// The record names the hidden cases, and the export's README.md has the user pack the folder into autograder.zip.
-	return ignoreInGit(d.Path, slices.Concat(names, []string{RecordName, "autograder.zip"}), gitignore.Pattern(outfile.Scratch))
+	names = append(names, RecordName, "autograder.zip")
+	return ignoreInGit(d.Path, names, gitignore.Pattern(outfile.Scratch))
 }
 
 // ignoreInGit adds names to the .gitignore of dir, and the patterns for temporary files, which no message mentions.
