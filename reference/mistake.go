@@ -28,6 +28,8 @@ type Metadata struct {
 	// Hint is a hint that does not reveal the solution. Every question in it is a yes/no question,
 	// and "yes" means that the student has found the fault.
 	Hint string
+	// Neighbor is set if the mistake is usually missing code, whose place is beside a test that the program does have.
+	Neighbor *Neighbor `json:"-"`
 
 	// Replaces names the field of the rules that the mistake changes.
 	Replaces string
@@ -118,4 +120,15 @@ func (m *Metadata) DescribeVariant(variant int) string {
 		return m.VariantDoes[variant-1]
 	}
 	return m.Does
+}
+
+// A Neighbor describes a test in a program's source, beside which the code for a missing rule belongs. The test is
+// recognized by its effect: a program in which it always holds makes another mistake.
+type Neighbor struct {
+	// Forced is the id of that other mistake.
+	Forced string
+	// Trace shows it in one reply. The missing rule has no effect on the trace.
+	Trace string
+	// Advice continues a sentence such as "Line 12 seems to test for".
+	Advice string
 }

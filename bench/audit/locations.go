@@ -100,7 +100,10 @@ func printLocationTable(all []locationJudgement) {
 	for _, language := range slices.Sorted(maps.Keys(byLanguage)) {
 		printShare("  in "+language, byLanguage[language], locationJudgement.hasFaultyLine)
 	}
-	kinds := []string{result.EvidenceEdit, result.EvidencePartial, result.EvidenceWord, result.EvidenceWarning}
+	kinds := []string{
+		result.EvidenceEdit, result.EvidencePartial, result.EvidenceNeighbor,
+		result.EvidenceWord, result.EvidenceWarning,
+	}
 	for _, evidence := range kinds {
 		printShare("a line with the evidence "+evidence+" is faulty", areFaulty(faulty, evidence), func(is bool) bool { return is })
 	}

@@ -14,7 +14,7 @@ type Location struct {
 	Source string `json:"-"`
 	Fix    string `json:"fix,omitempty"`
 	// Message is the compiler's warning, the message of a run-time check that fails only in a debug
-	// build, [StackOverflow], or the misspelled word.
+	// build, [StackOverflow], the misspelled word, or what the line tests and which code belongs beside it.
 	Message string `json:"message,omitempty"`
 
 	// Fault is the key of the fault that this line belongs to, as in [Example], or "" if that is unknown.
@@ -91,11 +91,14 @@ const (
 
 // The kinds of evidence for a location, strongest first.
 const (
-	EvidenceEdit    = "edit"    // a small change of the line was seen to help; see Location.Scope
-	EvidenceCrash   = "crash"   // the program crashed or looped there
-	EvidencePartial = "partial" // a small change of the line fixes at least half of the failing cases, and breaks none
-	EvidenceWord    = "word"    // the line is the only one with a word that the program misspells in its output
-	EvidenceWarning = "warning" // the compiler warns of the line
+	EvidenceEdit  = "edit"  // a small change of the line was seen to help; see Location.Scope
+	EvidenceCrash = "crash" // the program crashed or looped there
+	// EvidencePartial means that a small change of the line breaks no case, and fixes at least half of the failing
+	// ones. If the change removes a statement, it need only fix the example of Location.Fault.
+	EvidencePartial  = "partial"
+	EvidenceNeighbor = "neighbor" // the line has a test beside which missing code belongs
+	EvidenceWord     = "word"     // the line is the only one with a word that the program misspells in its output
+	EvidenceWarning  = "warning"  // the compiler warns of the line
 )
 
 // CrashedVisibly reports whether the program ended with a run-time error on a visible case, or on one of

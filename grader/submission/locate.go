@@ -188,7 +188,8 @@ func (g Grader) faultExamples(r result.Result, skipOutput bool) (faults []findin
 func bestLocations(locations []result.Location, showFix bool) []result.Location {
 	var best []result.Location
 	for _, evidence := range []string{
-		result.EvidenceEdit, result.EvidenceCrash, result.EvidencePartial, result.EvidenceWord, result.EvidenceWarning,
+		result.EvidenceEdit, result.EvidenceCrash, result.EvidencePartial, result.EvidenceNeighbor,
+		result.EvidenceWord, result.EvidenceWarning,
 	} {
 		for _, location := range locations {
 			sameLine := func(other result.Location) bool { return other.File == location.File && other.Line == location.Line }

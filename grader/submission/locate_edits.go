@@ -105,6 +105,12 @@ func (g Grader) editGoal(ctx context.Context, r result.Result, known lead) (loca
 		if len(goal.Targets) < maxTargets {
 			goal.Targets = append(goal.Targets, targetOf(i, example, goal, r))
 		}
+		for _, id := range faultIDsOf(example, r) {
+			if forced, advice := suite.NeighborOf(id, r); advice != "" && goal.Neighbor == nil {
+				goal.Neighbor = &locate.Neighbor{Case: i, Example: len(goal.OtherMistakes), Advice: advice}
+				goal.OtherMistakes = append(goal.OtherMistakes, forced)
+			}
+		}
 	}
 	return goal, true
 }

@@ -34,15 +34,35 @@ func (x *Exercise) OtherMistakes(r result.Result) (all []MistakeExample) {
 			continue
 		}
 		for _, trace := range append(x.tracesBeside(r, entry, trace), trace) {
-			all = append(all, MistakeExample{
-				Case:  newExperimentCase(trace, trial.Visible),
-				right: x.Engine().Lines(nil, trace),
-				wrong: x.Engine().Lines(mistakesearch.Hypothesis{{Entry: entry}}, trace),
-				Hides: x.hides(entry, r.SimulatedMistakes()),
-			})
+			all = append(all, x.exampleOf(entry, trace, r))
 		}
 	}
 	return all
+}
+
+func (x *Exercise) exampleOf(entry int, trace *cases.Trace, r result.Result) MistakeExample {
+	return MistakeExample{
+		Case:  newExperimentCase(trace, trial.Visible),
+		right: x.Engine().Lines(nil, trace),
+		wrong: x.Engine().Lines(mistakesearch.Hypothesis{{Entry: entry}}, trace),
+		Hides: x.hides(entry, r.SimulatedMistakes()),
+	}
+}
+
+// NeighborOf returns the example of a mistake's [reference.Neighbor], and its advice. The advice is "" if the id is not
+// that of a mistake with a neighbor.
+func (x *Exercise) NeighborOf(id string, r result.Result) (example MistakeExample, advice string) {
+	entry := x.Engine().Find(id)
+	if entry < 0 || x.exercise.Metadata(entry).Neighbor == nil {
+		return MistakeExample{}, ""
+	}
+	neighbor := x.exercise.Metadata(entry).Neighbor
+	forced := x.Engine().Find(neighbor.Forced)
+	trace, err := x.exercise.Parse(id, []byte(neighbor.Trace))
+	if err != nil || forced < 0 { // a dialect may allow that behavior
+		return MistakeExample{}, ""
+	}
+	return x.exampleOf(forced, trace, r), neighbor.Advice
 }
 
 // tracesBeside returns further traces for a mistake that would make the example of a named one pass, and so is likely
@@ -103,6 +123,21 @@ func (m MistakeExample) IsNewIn(edited, unedited []byte) bool {
 		return replies[:min(same, len(replies))]
 	}
 	return m.agrees(unedited, m.right, m.wrong) && slices.Equal(earlier(edited), earlier(unedited))
+}
+
+// IsOnlyChangeIn reports whether an edit has brought in the mistake, and has changed no reply that the mistake leaves
+// alone.
+func (m MistakeExample) IsOnlyChangeIn(edited, unedited []byte) bool {
+	after, before := m.repliesIn(edited), m.repliesIn(unedited)
+	if len(after) != len(m.right) || len(before) != len(m.right) || len(m.wrong) != len(m.right) {
+		return false
+	}
+	for i := range m.right {
+		if m.right[i] == m.wrong[i] && after[i] != before[i] {
+			return false
+		}
+	}
+	return m.ShowsIn(edited) && !m.ShowsIn(unedited)
 }
 
 func (m MistakeExample) repliesIn(output []byte) []string {

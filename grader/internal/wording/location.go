@@ -81,6 +81,11 @@ func LocationText(r result.Result, location result.Location, example string) str
 		}
 		return withProviso(r, location, changeText(r, location)) + seen +
 			", but the search ended before it could confirm that"
+	case location.Evidence == result.EvidencePartial && location.Change == result.ChangeRemove:
+		return withProviso(r, location, changeText(r, location)) +
+			" fixes " + example + " and breaks no case, so the fault may be there"
+	case location.Evidence == result.EvidenceNeighbor:
+		return Capitalized(line) + " seems to test for " + textfmt.Visible(location.Message)
 	case location.Evidence == result.EvidencePartial:
 		return withProviso(r, location, changeText(r, location)) +
 			fmt.Sprintf(" fixes %d of the %d failing cases, so the fault may be there", location.Fixed, location.Failed)

@@ -1,6 +1,9 @@
 package mistakes
 
-import "isrgrade/reference/isr"
+import (
+	"isrgrade/reference"
+	"isrgrade/reference/isr"
+)
 
 // caughtUp returns the mistakes in the caught-up rule, which updates a follower's lastCaughtUpTime
 // when it fetches. The correct rule has two branches:
@@ -39,6 +42,15 @@ func noSecondBranch() Mistake {
 			"one prints ISR=5.",
 		Hint: "The second branch compares the offset with lastFetchLeaderLEO. Is that branch missing? If not, do you " +
 			"overwrite lastFetchLeaderLEO before it, or never store lastFetchTime?",
+		Neighbor: &reference.Neighbor{
+			Forced: "any-fetch-counts",
+			// Broker 7 holds the HW at 0, so that only the ISR depends on whether the last fetch of broker 6 counts.
+			Trace: "LAG_MAX 500\nMIN_ISR 1\nREPLICAS 5 6 7\n" +
+				"t=0 FETCH 6 offset 0\nt=150 FETCH 7 offset 0\nt=160 APPEND 4\n" +
+				"t=170 FETCH 7 offset 0\nt=300 FETCH 6 offset 0\n" +
+				"t=400 STATUS\nt=600 STATUS\nt=900 STATUS\n",
+			Advice: "the first branch of the caught-up rule; the second branch belongs after it",
+		},
 		Replaces: "CaughtUp",
 		Apply: func(r *isr.Rules) {
 			r.CaughtUp = withSecondBranch(func(*isr.State, *isr.Replica, int64) bool { return false }, previousFetchTime)

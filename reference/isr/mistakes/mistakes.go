@@ -13,6 +13,7 @@ package mistakes
 import (
 	"slices"
 
+	"isrgrade/reference"
 	"isrgrade/reference/isr"
 )
 
@@ -38,6 +39,8 @@ type Mistake struct {
 	LessonSays string // the correct rule
 	Shows      string // an example: a short trace, with the right output and the output under this mistake
 	Hint       string // a hint that does not reveal the solution
+	// Neighbor is set if the mistake is usually missing code; see [reference.Neighbor].
+	Neighbor *reference.Neighbor
 
 	// Replaces names the field of isr.Rules that Apply changes.
 	Replaces string

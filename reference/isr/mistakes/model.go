@@ -17,7 +17,7 @@ func Model() *reference.Model {
 			ID: m.ID, Title: m.Title, Topic: string(m.Topic), Stage: m.Stage, Lesson: m.Lesson,
 			Prior: prior(m, all), CommonName: m.CommonName, Does: m.Does, VariantDoes: m.VariantDoes,
 			Tempting: m.Tempting, LessonSays: m.LessonSays, Shows: m.Shows, Hint: m.Hint,
-			Replaces: m.Replaces, Wraps: m.Wraps, Parts: m.Parts,
+			Replaces: m.Replaces, Wraps: m.Wraps, Parts: m.Parts, Neighbor: m.Neighbor,
 			Apply: m.Apply, Variants: m.Variants, Altered: alteredVariants(m),
 		})
 	}

@@ -1,6 +1,9 @@
 package mistakes
 
-import "isrgrade/reference/kafka"
+import (
+	"isrgrade/reference"
+	"isrgrade/reference/kafka"
+)
 
 // This file defines the mistakes about CHECK, which proposes to remove from the ISR the followers that are not caught
 // up.
@@ -52,6 +55,13 @@ func noSecondBranch() Mistake {
 			"CHECK: Kafka prints nothing; this program prints ALTER_PARTITION VERSION=1 ISR=5.",
 		Hint: "An offset that reaches lastFetchLeaderLEO raises lastCaughtUpTime to lastFetchTime. Is that test " +
 			"missing, or do you overwrite these two values before it?",
+		Neighbor: &reference.Neighbor{
+			Forced: "lag-from-last-fetch",
+			Trace: "LAG_MAX 500\nMIN_ISR 1\nBROKERS 5@50 6@60\nLOG 0 HW 0\n" +
+				"t=0 LEADER epoch 1 version 1 replicas 5,6 isr 5,6\nt=0 APPEND 4 acks 1\n" +
+				"t=300 FETCH 6@60 offset 2 epoch 1\nt=400 CHECK\nt=600 CHECK\nt=900 CHECK\n",
+			Advice: "a fetch at the leader's LEO; the test against lastFetchLeaderLEO belongs after it",
+		},
 		Replaces: "CaughtUpTime",
 		Apply: func(r *kafka.Rules) {
 			r.CaughtUpTime = func(s *kafka.State, follower int, now, offset int64) int64 {

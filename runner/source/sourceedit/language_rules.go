@@ -140,7 +140,7 @@ func Java() *Syntax {
 
 // Go returns the edits and the allowlist of Go.
 func Go() *Syntax {
-	return &Syntax{Literals: scan.Go, Allowlist: goAllowlist(), Switch: goSwitch(), BuildCost: 150, EndsAtNewline: true, HasBareHeads: true, Rules: []Rule{
+	return &Syntax{Complement: "^", Literals: scan.Go, Allowlist: goAllowlist(), Switch: goSwitch(), BuildCost: 150, EndsAtNewline: true, HasBareHeads: true, Rules: []Rule{
 		// `{ hw := low` becomes `{ hw = low`.
 		{Find: `(\n +|\{ +)(\w+(?:, *\w+)*) *:=`, With: []string{"$1$2 ="}, Shadows: true},
 		// `func (l leader)` becomes `func (l *leader)`.
@@ -212,7 +212,7 @@ func CXX() *Syntax {
 
 // Rust returns the edits and the allowlist of Rust.
 func Rust() *Syntax {
-	return &Syntax{Literals: scan.Rust, Allowlist: rustAllowlist(), Switch: rustSwitch(), BuildCost: 250, HasBareHeads: true, Rules: []Rule{
+	return &Syntax{Complement: "!", Literals: scan.Rust, Allowlist: rustAllowlist(), Switch: rustSwitch(), BuildCost: 250, HasBareHeads: true, Rules: []Rule{
 		// `{ let hw = low;` becomes `{ hw = low;`.
 		{Find: `(\n +|\{ +)let +(?:mut +)?(\w+)(?:: *\w+)?( *=[^=])`, With: []string{"$1$2$3"}, Shadows: true},
 		// Change an element, not a copy of it. `let mut f = all[i].clone();` becomes `let f = &mut all[i];`.

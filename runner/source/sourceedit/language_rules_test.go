@@ -28,6 +28,17 @@ func editedTexts(language, source string) (texts []string) {
 func TestEditsFixCommonMistakes(t *testing.T) {
 	for _, test := range [][3]string{
 		{"C", "if (a<b) f();", "if (a<=b) f();"},
+		{"C", "if (a) isr ^= BIT(i);", "if (a) isr &= ~(BIT(i));"},
+		{"C", "isr ^= 1u << (i - 1);", "isr |= 1u << (i - 1);"},
+		{"C", "isr &= (1 << i);", "isr &= ~((1 << i));"},
+		{"C", "isr &= !bit;", "isr &= ~(bit);"},
+		{"C", "isr -= 1 << i;", "isr &= ~(1 << i);"},
+		{"C", "if (a) isr = 1 << i;", "if (a) isr |= 1 << i;"},
+		{"C", "if (isr | bit) f();", "if (isr & bit) f();"},
+		{"Java", "isr = isr ^ bit;", "isr = isr & ~ bit;"},
+		{"Go", "if a { p.isr ^= 1 << i }", "if a { p.isr &= ^(1 << i) }"},
+		{"Go", "p.isr &^= bit\n", "p.isr |= bit"},
+		{"Rust", "self.isr ^= 1 << i;", "self.isr &= !(1 << i);"},
 		{"C", "if (a && b > c) f();", "if (a) f();"},
 		{"C", "if (a && b > c) f();", "if (b > c) f();"},
 		{"C", "if (a[i] = b) f();", "if (a[i] == b) f();"},

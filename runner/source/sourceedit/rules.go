@@ -99,16 +99,17 @@ func (s Syntax) elseRules() []Rule {
 	}
 }
 
-func operatorRules() []Rule {
-	// operator returns a rule that replaces the binary operator old, a regular expression, with each operator in
-	// others. The pattern includes the characters on both sides, so that < does not match a part of << or <=.
-	operator := func(rank int, old string, others ...string) Rule {
-		rule := Rule{Rank: rank, Find: `([\w)\]#](?:! )?\s*)` + old + `(\s*[\w(#*]|\s+[-!&])`}
-		for _, text := range others {
-			rule.With = append(rule.With, "${1}"+text+"${2}")
-		}
-		return rule
+// operator returns a rule that replaces the binary operator old, a regular expression, with each operator in
+// others. The pattern includes the characters on both sides, so that < does not match a part of << or <=.
+func operator(rank int, old string, others ...string) Rule {
+	rule := Rule{Rank: rank, Find: `([\w)\]#](?:! )?\s*)` + old + `(\s*[\w(#*]|\s+[-!&])`}
+	for _, text := range others {
+		rule.With = append(rule.With, "${1}"+text+"${2}")
 	}
+	return rule
+}
+
+func operatorRules() []Rule {
 	return []Rule{
 		// Replace a comparison or a logical operator.
 		operator(RankLikely, "<", "<="),

@@ -80,6 +80,8 @@ type Syntax struct {
 	// LoopCheck is a call that throws an error if a screener's limit on iterations is reached, and otherwise returns false.
 	// It is empty if the language has no screener. FILE has the same meaning as in a [Switch].
 	LoopCheck string
+	// Complement is the operator that inverts all bits, if that is not "~".
+	Complement string
 	// EndsAtNewline is set if a statement needs no semicolon. HasBareHeads is set if the head of an if or a loop needs no
 	// parentheses, and its body needs braces.
 	EndsAtNewline, HasBareHeads bool
@@ -87,7 +89,7 @@ type Syntax struct {
 
 // AllRules returns the language's own rules and the shared ones, the likeliest first.
 func (s Syntax) AllRules() []Rule {
-	rules := slices.Concat(s.Rules, sharedRules(), s.elseRules(), statementRules())
+	rules := slices.Concat(s.Rules, sharedRules(), s.elseRules(), s.bitRules(), statementRules())
 	slices.SortStableFunc(rules, func(a, b Rule) int { return a.Rank - b.Rank })
 	return rules
 }

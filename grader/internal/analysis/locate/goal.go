@@ -46,6 +46,8 @@ type Goal struct {
 	Tolerance trial.Tolerance
 	// OtherMistakes has an example of each mistake that an edit must not bring in.
 	OtherMistakes []diagnosis.MistakeExample
+	// Neighbor, if not nil, describes a finding that may be missing code.
+	Neighbor *Neighbor
 	// OutputFault is the kind of the program's first fault of output, if it has no other faults than such ones.
 	OutputFault string
 }
@@ -103,14 +105,14 @@ type run struct {
 func (g Goal) isComplete(r run) bool { return r.endedWell || g.Tolerance.OverlooksExit() }
 
 // passes reports whether a run on one of g.Cases ended normally with the expected output.
-func (g Goal) passes(r run) bool {
+func (g Goal) passes(r run) bool { return g.isComplete(r) && g.firstDifference(r) == nil }
+
+// firstDifference returns where the output of a run on one of g.Cases goes wrong, or nil.
+func (g Goal) firstDifference(r run) *trial.Difference {
 	c := g.Cases[r.trace]
-	if !g.isComplete(r) {
-		return false
-	}
 	judged := trial.Run{Case: c}
 	judged.Judge(r.output, g.Strict || c.Public)
-	return g.Tolerance.ApplyToLines(judged).FirstDiff == nil
+	return g.Tolerance.ApplyToLines(judged).FirstDiff
 }
 
 // targetCases returns the indices of the traces of the targets.

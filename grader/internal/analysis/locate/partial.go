@@ -122,9 +122,14 @@ func (s *search) partialLocations() []result.Location {
 	if best.edits == nil {
 		return nil
 	}
-	location := s.files.location(best.edits[0])
-	location.Evidence, location.Fault = result.EvidencePartial, s.faultOf(s.Targets[best.target].Case)
-	location.Fixed, location.Failed = best.fixed, len(s.Failed)
+	location := s.partialLocation(best)
 	location.Unconfirmed = isUnconfirmed
 	return []result.Location{location}
+}
+
+func (s *search) partialLocation(t tally) result.Location {
+	location := s.files.location(t.edits[0])
+	location.Evidence, location.Fault = result.EvidencePartial, s.faultOf(s.Targets[t.target].Case)
+	location.Fixed, location.Failed = t.fixed, len(s.Failed)
+	return location
 }

@@ -66,6 +66,9 @@ func (p *pythonSource) search(ctx context.Context, goal Goal) ([]result.Location
 
 func (p *pythonSource) fixingEdits(_ context.Context, round int, base []edit, targets []int, accept func(run) bool) iter.Seq2[edit, error] {
 	return func(yield func(edit, error) bool) {
+		if round == testRound {
+			round = 1 // the driver's round with those edits; it lists them anew for other targets
+		}
 		for round != lastResortRound { // the driver has no such edits
 			reply, err := p.ask(pythonQuestion{Ask: "next", Round: round, IsLate: isLate(round, base), Traces: targets},
 				base, targets, accept)

@@ -1,7 +1,9 @@
 package locate
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"iter"
 	"slices"
 
@@ -20,6 +22,11 @@ const (
 	rounds = 4
 	// lastResortRound follows these rounds and all pairs, if they have led to no line.
 	lastResortRound = rounds
+	// testRound precedes them if a finding may be missing code. It has at least the edits that change a test, which the
+	// other rounds then try again on their own targets.
+	testRound = -1
+	// removalRound is the round that has the removals of statements.
+	removalRound = 1
 	// wideRounds is the number of rounds whose edits are tried on all targets. The later rounds have so many edits that they
 	// are tried only on the first target.
 	wideRounds = 2
@@ -72,6 +79,11 @@ type search struct {
 	partial   partialFixes
 	// unconfirmed is an edit that had failed no test when the search ended; see [search.keepUnconfirmed].
 	unconfirmed candidate
+	// removals holds the edits that may remove a statement too many, and surplus the one to show.
+	removals []candidate
+	surplus  tally
+	// neighbor is an edit of the test beside which missing code belongs, or the zero edit.
+	neighbor edit
 }
 
 type pairSearch struct {
@@ -107,11 +119,15 @@ func (s *search) find(ctx context.Context) ([]result.Location, error) {
 	if err != nil {
 		return nil, err
 	}
-	err = s.run(ctx)
+	if err = s.findNeighbor(ctx); err == nil {
+		err = s.run(ctx)
+	}
 	if err == nil && s.locations() == nil {
 		err = s.tryLastResort(ctx)
 	}
 	found := s.locations()
+	found = append(found, s.surplusLocations(found)...)
+	found = append(found, s.neighborLocations(found)...)
 	if s.OutputFault != "" {
 		for i := range found {
 			found[i].Fault = s.OutputFault
@@ -125,7 +141,12 @@ func (s *search) run(ctx context.Context) error {
 	// A wrong edit can satisfy a single rule too. If the first target is a rule, a later round may have a better edit.
 	firstIsRule := s.Targets[0].Rule != ""
 	for round := range rounds {
-		if err := s.trySingles(ctx, round); err != nil {
+		err := s.trySingles(ctx, round)
+		// The removal is chosen now, because the later rounds often use up the time.
+		if round == removalRound && (err == nil || errors.Is(err, errOutOfCPU)) {
+			err = cmp.Or(s.chooseRemoval(ctx), err)
+		}
+		if err != nil {
 			return err
 		}
 		fixesFirst := s.best.level > removesFinding || s.best.level == removesFinding && s.best.target == 0
@@ -210,6 +231,9 @@ func (s *search) trySingle(ctx context.Context, e edit) error {
 	c, err := s.try(ctx, edits, target, func(c candidate) bool { return c.level >= removesFinding })
 	if err != nil {
 		return err
+	}
+	if c.isHarmlessRemoval() {
+		s.removals = append(s.removals, c)
 	}
 	// Looking for a second edit is costly, so it is done only for edits that fix the first target.
 	if target == 0 {
@@ -303,6 +327,7 @@ func (s *search) try(ctx context.Context, edits []edit, target int, counts func(
 	isBetter := func(c candidate) bool { return counts(c) && compare(c, s.best) > 0 }
 	exact := !s.source.hasQuickRuns()
 	c, err := s.assess(ctx, edits, target, exact)
+	c = s.demoteDeletion(c)
 	if err == nil && isBetter(c) {
 		if brings, err := s.bringsMistake(ctx, c); brings || err != nil {
 			c.level = fixesTrace // it may still be the first edit of a pair
@@ -324,26 +349,6 @@ func (s *search) try(ctx context.Context, edits []edit, target int, counts func(
 	return c, nil
 }
 
-// demoteDeletion lowers the level of a candidate that deletes a statement to fixesTrace, so that it does not count, unless
-// every case passes. The reason is that deleting a correct statement can hide a fault. It does the same to another edit of that
-// statement that achieves no more than the deletion did, since that edit probably just disables the statement.
-func (s *search) demoteDeletion(c candidate) candidate {
-	if c.level <= fixesTrace || c.level == passesAll {
-		return c
-	}
-	last := c.edits[len(c.edits)-1]
-	disables := func(deletion candidate) bool {
-		return s.files.overlap(deletion.edits[0], last) && compare(c, deletion) <= 0
-	}
-	if slices.ContainsFunc(c.edits, edit.isDeletion) {
-		s.deletions = append(s.deletions, candidate{edits: []edit{last}, level: c.level, held: c.held, target: c.target})
-	} else if !slices.ContainsFunc(s.deletions, disables) {
-		return c
-	}
-	c.level = fixesTrace
-	return c
-}
-
 // findSecondFault finds out which finding the second edit of a pair belongs to. It applies that edit alone, and sets
 // pair.secondFault to the first fault, other than the pair's target, whose trace no longer shows it.
 func (s *search) findSecondFault(ctx context.Context, pair *candidate) error {
@@ -363,6 +368,13 @@ func (s *search) findSecondFault(ctx context.Context, pair *candidate) error {
 	return nil
 }
 
+// hasLine reports whether one of the shown edits corrects the example with the given index in s.Cases.
+func (s *search) hasLine(example int, shown []result.Location) bool {
+	isOwn := func(l result.Location) bool { return l.Fault == s.faultOf(example) }
+	return s.best.passed[example] || slices.ContainsFunc(shown, isOwn)
+}
+
+// locations returns the lines of the best fix, or else of the best partial one.
 func (s *search) locations() []result.Location {
 	if s.best.edits == nil {
 		return s.partialLocations()

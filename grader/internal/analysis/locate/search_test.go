@@ -17,7 +17,8 @@ import (
 	"isrgrade/grader/result"
 )
 
-// fakeSource has one round of edits, except that edit 6 is a last resort. An edit's id is its line, and a program is named by its ids, as "[1 2]".
+// fakeSource has one round of edits, except that edit 6 is a last resort, and 7 and 8 are in removalRound.
+// An edit's id is its line, and a program is named by its ids, as "[1 2]".
 type fakeSource struct {
 	edits   []edit
 	failing map[string][]int // the programs that are not listed fail every trace
@@ -40,7 +41,8 @@ func (f fakeSource) fixingEdits(ctx context.Context, round int, base []edit, tar
 				rejected, _ := f.firstRejected(ctx, append(slices.Clone(base), e), quickRun, []int{target}, accept)
 				return rejected == noTrace
 			}
-			if round == map[int]int{6: lastResortRound}[e.ID] && slices.ContainsFunc(targets, fixes) && !yield(e, nil) {
+			own := map[int]int{6: lastResortRound, 7: removalRound, 8: removalRound}[e.ID]
+			if round == own && slices.ContainsFunc(targets, fixes) && !yield(e, nil) {
 				return
 			}
 		}
@@ -130,7 +132,7 @@ func TestLaterFindingsAndPartialFixes(t *testing.T) {
 		{"less than half", "", append(from(10, 19), 1), ""},
 		{"nearly all, but one broken", "", from(19, 20), ""},
 		{"all but the examples", "", from(0, 1), ""},
-		{"a deletion", result.ChangeRemove, from(11, 19), ""},
+		{"a deletion", result.ChangeRemove, from(11, 19), "partial first 9"},
 	} {
 		goal := Goal{
 			Cases: slices.Repeat([]trial.Case{trial.NewCase(cases.Case{Trace: trace})}, 23), Faults: []string{"first", "second"},

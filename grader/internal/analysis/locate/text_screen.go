@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 	"isrgrade/runner"
 	"isrgrade/runner/source/sourceedit"
 )
@@ -29,6 +30,9 @@ func (t *textSource) fixingEdits(ctx context.Context, round int, base []edit, ta
 			if err != nil {
 				yield(edit{}, err)
 				return
+			}
+			if round == testRound {
+				batch = lists.Filter(batch, t.files.changesTest)
 			}
 			if !s.yieldFixing(ctx, batch, yield) {
 				return
@@ -76,6 +80,9 @@ func (s *screening) affords(cost int) bool {
 type roundPlan struct{ firstShared, lastShared, lastAlone int }
 
 func (s *screening) plan() roundPlan {
+	if s.round == testRound {
+		return roundPlan{firstShared: sourceedit.RankTypical, lastShared: sourceedit.RankPossible}
+	}
 	return [...]roundPlan{
 		0: {firstShared: sourceedit.RankTypical, lastShared: sourceedit.RankTypical, lastAlone: sourceedit.RankTypical},
 		1: {firstShared: sourceedit.RankLikely, lastShared: sourceedit.RankPossible, lastAlone: sourceedit.RankTypical},
@@ -113,6 +120,12 @@ func (s *screening) batches(ctx context.Context) iter.Seq2[[]edit, error] {
 			if !yield(batch, nil) {
 				return
 			}
+		}
+		if s.round == testRound {
+			if s.shared.isOff {
+				yield(s.editsOf(plan.firstShared, plan.lastShared, nil, s.targets), nil)
+			}
+			return
 		}
 		if s.shared.isOff {
 			plan.lastAlone = s.round // there are no cheaper edits to try first, so each round takes one rank
@@ -162,10 +175,10 @@ func (s *screening) shareIfNeeded(ctx context.Context, e edit) error {
 	return s.share(ctx, s.base, edits)
 }
 
-// removalsOf returns the edits that remove a statement or a test that e changes. In round 0 it returns none, because
-// the edits of that round are the likeliest to be real fixes.
+// removalsOf returns the edits that remove a statement or a test that e changes. In the earlier rounds it returns none,
+// because their edits are the likeliest to be real fixes.
 func (s *screening) removalsOf(e edit) []edit {
-	if s.round == 0 || e.Change != "" {
+	if s.round < removalRound || e.Change != "" {
 		return nil
 	}
 	return slices.DeleteFunc(s.editsOf(sourceedit.RankTypical, sourceedit.RankUnlikely, s.base, s.targets), func(removal edit) bool {
@@ -175,7 +188,11 @@ func (s *screening) removalsOf(e edit) []edit {
 
 // firstFixing returns the first of the untried edits that fixes a target, or the zero edit. It uses all runners.
 func (s *screening) firstFixing(ctx context.Context, edits []edit) (found edit, _ error) {
-	keyOf := func(e edit) [2]edit { return [2]edit{cmp.Or(s.base...), e} }
+	base := cmp.Or(s.base...)
+	if s.round == testRound {
+		base = edit{ID: testRound} // so that the other rounds do not take these edits for tried
+	}
+	keyOf := func(e edit) [2]edit { return [2]edit{base, e} }
 	edits = slices.DeleteFunc(slices.Clone(edits), func(e edit) bool { return s.screened[keyOf(e)] })
 	work := func(worker, i int) (bool, error) { return s.fixes(ctx, worker, edits[i]) }
 	err := inOrder(len(s.runners), len(edits), work, func(i int, fixes bool) bool {

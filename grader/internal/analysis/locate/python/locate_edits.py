@@ -38,6 +38,7 @@ METHODS = [
 COPYING_FUNCTIONS = (b"replace", b"copy.replace", b"dataclasses.replace", b"sorted")
 COPYING_METHODS = ("_replace", "union", "difference", "intersection")
 JOINS = rb"(?i)(isr|sync).*(\.(add|append)\(|=\s*True)"
+RETURNS = rb"(?i)(out|lag|late)\w*\.(discard|remove)\("  # from a set of those outside the ISR
 WORD = rb"""(["'])\w+\1"""
 KEY = rb"(?<=\[)" + WORD + rb"(?=\])"
 VARIABLES = (ast.Name, ast.Attribute, ast.Subscript)
@@ -182,7 +183,7 @@ class Editor:
         first, second, third, last = self.rounds()
         return [
             itertools.chain(first, self.lost_results(), self.case_moves()),
-            itertools.chain(self.removals(), self.needless_tests(), second),
+            itertools.chain(self.removals(), self.needless_tests(), self.cleared_bits(), second),
             itertools.chain(self.join_tests(), third),
             last,
         ]
@@ -201,6 +202,13 @@ class Editor:
                     yield from self.replace(node, [owner + b" = " + self.text(node)])
                 if function.attr == "setdefault" and len(args) == 2:
                     yield from self.replace(node, [b"%s[%s] = %s" % (owner, *args)])
+
+    def cleared_bits(self) -> Iterator[Edit]:
+        """Clears a bit in place of toggling, subtracting or keeping it."""
+        operators = (ast.BitXor, ast.BitAnd, ast.BitOr, ast.Sub)
+        for node in ast.walk(self.tree):
+            if isinstance(node, ast.AugAssign) and isinstance(node.op, operators):
+                yield from self.replace(node, [b"%s &= ~(%s)" % (self.text(node.target), self.text(node.value))])
 
     def case_moves(self) -> Iterator[Edit]:
         """Moves a case of a match statement above the one before it, if that has a guard."""
@@ -353,6 +361,9 @@ class Editor:
     def is_join(self, node: ast.AST) -> bool:
         return isinstance(node, (ast.Expr, ast.Assign)) and bool(re.search(JOINS, self.text(node)))
 
+    def is_return(self, node: ast.AST) -> bool:
+        return isinstance(node, ast.Expr) and bool(re.search(RETURNS, self.text(node)))
+
     def join_tests(self) -> Iterator[Edit]:
         """Makes an existing test compare the offset with the high watermark."""
         pairs = self.offsets_and_marks()
@@ -361,10 +372,11 @@ class Editor:
                 marks = [mark for offset, mark in pairs if offset == self.text(node.left)]
                 yield from self.replace(node.comparators[0], marks)
         for node in ast.walk(self.tree):
-            if isinstance(node, ast.If) and any(map(self.is_join, node.body)):
+            if isinstance(node, ast.If) and any(self.is_join(s) or self.is_return(s) for s in node.body):
                 for form in (b"%s and %s >= %s", b"(%s) and %s >= %s"):
                     texts = [form % (self.text(node.test), *pair) for pair in pairs]
                     yield from self.replace(node.test, texts)
+                yield from self.replace(node.test, [b"%s >= %s" % pair for pair in pairs])
 
     def conditions(self) -> Iterator[Edit]:
         """Lets a follower join only if its offset has reached the high watermark."""
