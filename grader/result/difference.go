@@ -32,7 +32,8 @@ type Difference struct {
 type Note struct {
 	Step int // the position of the command in the trace, from 1
 	Text string
-	// IsDeciding marks the note on the command at which a named mistake acts. A short report always shows it.
+	// IsDeciding marks the note on the command at which a named mistake acts, or else on the last unusual command
+	// before the wrong reply. A short report always shows it.
 	IsDeciding bool
 	// IsReason marks the notes on the last command that changes the state before the wrong value. A short report always
 	// shows them too.

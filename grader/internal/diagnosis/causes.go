@@ -6,9 +6,11 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/mistakesearch"
 	"isrgrade/grader/result"
 	"isrgrade/internal/lists"
+	"isrgrade/reference"
 )
 
 // addCauses gives each broken rule the shown mistakes and the edits that break it on its trace.
@@ -43,6 +45,20 @@ func (s *subject) addCauses(ctx context.Context, d *Diagnosis) error {
 		}
 	}
 	return nil
+}
+
+// markFollowsISR sets [result.Claim.FollowsISR]. An example has as few other faults as could be found, so if its ISR is
+// wrong too, the HW has not been seen to be wrong on its own.
+func (s *subject) markFollowsISR(d *Diagnosis) {
+	hw, isr := s.exercise.Word(reference.LabelHW), s.exercise.Word(reference.LabelISR)
+	for i, claim := range d.Mistakes {
+		example := claim.Counterexample
+		if claim.Fields != hw || claim.ByEffect || example == nil {
+			continue
+		}
+		expected, actual := wording.LineAt(example.Expected, example.Line), wording.LineAt(example.Actual, example.Line)
+		d.Mistakes[i].FollowsISR = slices.Contains(trial.DifferingFields(expected, actual), isr)
+	}
 }
 
 // modelBreaks reports whether the reference with some mutations breaks a rule on a case.

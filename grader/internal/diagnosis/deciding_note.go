@@ -10,7 +10,7 @@ import (
 )
 
 // markDecidingNotes sets [result.Note.IsDeciding] in the example of each named mistake, and in that of the next stage
-// if it is the same trace.
+// if it is the same trace. In the other examples, it marks the note of [markLastEvent].
 func (s *subject) markDecidingNotes(d *Diagnosis) error {
 	for _, claim := range d.Mistakes {
 		if claim.Counterexample == nil || s.Engine().Find(claim.ID) < 0 {
@@ -27,7 +27,37 @@ func (s *subject) markDecidingNotes(d *Diagnosis) error {
 			markNote(d.Step.Counterexample, step)
 		}
 	}
+	for _, example := range d.Examples() {
+		isMarked := slices.ContainsFunc(example.Notes, func(note result.Note) bool { return note.IsDeciding })
+		if isMarked || example.Difference == nil || example.Minimal == result.Reduced {
+			continue
+		}
+		c, err := s.CounterexampleCase(example.Counterexample)
+		if err != nil {
+			return err
+		}
+		markLastEvent(c.Trace, example.Counterexample)
+	}
 	return nil
+}
+
+// markLastEvent marks the note on the last event before the wrong reply, and adds it if it is missing. An event is a
+// command whose notes are about none of the usual rules, such as an answer of the controller or a rejected fetch.
+// [leadingNotes] cannot tell whether it leads to the wrong value, but a minimal example has it only if it does.
+func markLastEvent(trace *cases.Trace, example *result.Counterexample) {
+	all := notesUpTo(trace, example.Difference.Step)
+	for _, note := range slices.Backward(all) {
+		isUsual := func(other stepNote) bool { return other.step == note.step && other.Topic != reference.OtherTopic }
+		if note.step == example.Difference.Step || slices.ContainsFunc(all, isUsual) {
+			continue
+		}
+		if !slices.ContainsFunc(example.Notes, func(kept result.Note) bool { return kept.Step == note.step }) {
+			example.Notes = append(example.Notes, result.Note{Step: note.step, Text: note.String()})
+			slices.SortStableFunc(example.Notes, func(a, b result.Note) int { return a.Step - b.Step })
+		}
+		markNote(example, note.step)
+		return
+	}
 }
 
 // actingStep returns the position, from 1, of the last command of an example at which the state of a mutant begins to

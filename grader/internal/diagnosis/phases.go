@@ -166,6 +166,7 @@ func (s *subject) finishExamples(ctx context.Context, d *Diagnosis) (err error) 
 	if err := s.markDecidingNotes(d); err != nil {
 		return err
 	}
+	s.markFollowsISR(d)
 	s.markUnprinted(d)
 	d.LastFindingIsGone, err = s.recheckLastFinding(ctx)
 	return err

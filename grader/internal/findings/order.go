@@ -21,7 +21,7 @@ const (
 	otherHint
 	wrongRule   // these are ordered by their stages
 	unexplained // the wrong replies that no finding of the rank wrongRule explains
-	consequence // a crash or a broken rule after a wrong reply, whose line may well be right
+	consequence // a fault that may only follow from another, so that its line may well be right
 	largeInput
 )
 
