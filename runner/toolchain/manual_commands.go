@@ -1,6 +1,10 @@
 package toolchain
 
 import (
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -10,8 +14,6 @@ import (
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain/internal/build"
 	"isrgrade/runner/toolchain/internal/fileinfo"
-	"isrgrade/runner/toolchain/internal/recipe"
-	"isrgrade/runner/toolchain/internal/workspace"
 )
 
 // ShellCommands are the commands that a user would type in the current directory to build and run a
@@ -26,7 +28,10 @@ type ShellCommands struct {
 func (b *buildState) manualCommands(spec runner.Spec) ShellCommands {
 	commands := b.projectCommands(spec)
 	if commands.Run == nil && !b.recipe.Language.CallsScript {
-		commands = fileCommands(b.dir, b.recipe, spec)
+		commands = b.fileCommands(spec)
+	}
+	if at := slices.Index(commands.Run, "python3"); at >= 0 && b.writesBytecode() {
+		commands.Run = slices.Insert(commands.Run, at+1, "-B")
 	}
 	if commands.Run != nil {
 		commands.Run = slices.Concat(commands.Run, b.args)
@@ -34,9 +39,36 @@ func (b *buildState) manualCommands(spec runner.Spec) ShellCommands {
 	return commands
 }
 
+// writesBytecode reports whether Python would leave __pycache__ among the sources, although it should leave nothing.
+func (b *buildState) writesBytecode() bool {
+	if b.outputPath() == "" {
+		return false
+	}
+	modules := 0
+	_ = filepath.WalkDir(b.dir.Src, func(path string, _ fs.DirEntry, _ error) error { // the function returns no error
+		if filepath.Ext(path) == ".py" {
+			modules++
+		}
+		return nil
+	})
+	return modules > 1
+}
+
+// outputPath returns a path in [Options.ManualOutput] that only this program uses, or "" if that is not set. Nothing
+// need exist there yet.
+func (b *buildState) outputPath() string {
+	parent := b.preparer.manualOutput
+	original, err := filepath.Abs(b.recipe.OriginalDir)
+	if parent == "" || err != nil {
+		return ""
+	}
+	digest := sha256.Sum256(fmt.Append(nil, original, b.recipe.Sources, b.buildTool()))
+	return filepath.Join(parent, hex.EncodeToString(digest[:4]))
+}
+
 // fileCommands fills in the placeholders of the language's ManualBuild and ManualRun; see [lang.Language].
-func fileCommands(w workspace.Dir, r recipe.Recipe, spec runner.Spec) ShellCommands {
-	l := r.Language
+func (b *buildState) fileCommands(spec runner.Spec) ShellCommands {
+	w, r, l := b.dir, b.recipe, b.recipe.Language
 	if l.ManualRun == "" || len(r.Sources) == 0 {
 		return ShellCommands{}
 	}
@@ -51,10 +83,15 @@ func fileCommands(w workspace.Dir, r recipe.Recipe, spec runner.Spec) ShellComma
 		sources = append(sources, fileinfo.AsArgument(original))
 	}
 	stem := outputName(strings.TrimSuffix(sources[0], filepath.Ext(sources[0])))
+	classes := fileinfo.AsArgument(folder)
+	if out := b.outputPath(); out != "" {
+		stem = out
+		classes = out + "-classes"
+	}
 	values := map[string]string{
 		"{main}":    sources[0],
 		"{./main}":  asCommand(sources[0]),
-		"{folder}":  fileinfo.AsArgument(folder),
+		"{folder}":  classes,
 		"{stem}":    stem,
 		"{program}": asCommand(stem),
 		"{product}": spec.Argv[len(spec.Argv)-1], // the Java class to run

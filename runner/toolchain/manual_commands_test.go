@@ -65,3 +65,20 @@ func TestWhichCommandRunsAProgramByHand(t *testing.T) {
 		}
 	}
 }
+
+func TestAPrintedCommandCanBuildOutsideTheSources(t *testing.T) {
+	files := map[string]string{"main.c": "", "Main.java": "", "main.py": "", "rules.py": ""}
+	for language, test := range map[string]struct{ main, want string }{
+		"C":      {"main.c", "-o OUT"},
+		"Java":   {"Main.java", "-d OUT"},
+		"Python": {"main.py", "python3 -B main.py"},
+	} {
+		b := builtFrom(t, language, test.main, files).build
+		t.Chdir(b.dir.Src)
+		b.recipe.OriginalDir, b.preparer.manualOutput = ".", "OUT"
+		commands := b.manualCommands(runner.Spec{Argv: []string{"Main"}})
+		if got := strings.Join(append(commands.Build, commands.Run...), " "); !strings.Contains(got, test.want) {
+			t.Errorf("%s: got %q, want %q in it", language, got, test.want)
+		}
+	}
+}

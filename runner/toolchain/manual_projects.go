@@ -1,6 +1,7 @@
 package toolchain
 
 import (
+	"cmp"
 	"fmt"
 	"path/filepath"
 	"runtime"
@@ -19,9 +20,14 @@ func (b *buildState) projectCommands(spec runner.Spec) ShellCommands {
 	switch tool := b.buildTool(); {
 	case tool == toolMake:
 		name := fileinfo.Stem(filepath.ToSlash(b.tools["make"].Path))
+		if copyWords, out := b.copyCommand(); out != "" {
+			// All copies are equally new, so without -B, make would keep an outdated executable.
+			words := append(copyWords, "&&", name, "-B", "-C", out)
+			return ShellCommands{Build: words, Run: []string{filepath.Join(out, fileinfo.Relative(b.dir.Src, product))}}
+		}
 		return ShellCommands{Build: inFolder(folder, name), Run: []string{asCommand(b.original(product))}}
 	case tool == toolCMake && runtime.GOOS != "windows": // there, the executable's path depends on the generator
-		out := fileinfo.AsArgument(filepath.Join(folder, "build"))
+		out := cmp.Or(b.outputPath(), fileinfo.AsArgument(filepath.Join(folder, "build")))
 		built := b.original(product)
 		if osfile.Within(product, b.dir.Out) {
 			built = filepath.Join(out, fileinfo.Relative(b.dir.Out, product))
@@ -35,14 +41,7 @@ func (b *buildState) projectCommands(spec runner.Spec) ShellCommands {
 		)
 		return ShellCommands{Build: words, Run: []string{built}}
 	case tool == toolCargo:
-		run := []string{"cargo", "run", "-q", "--release", "--bin", fileinfo.Stem(filepath.ToSlash(product))}
-		if folder != "." {
-			run = append(run, "--manifest-path", filepath.Join(folder, "Cargo.toml"))
-		}
-		if len(b.args) > 0 {
-			run = append(run, "--")
-		}
-		return ShellCommands{Run: run}
+		return b.cargoCommands(folder, product)
 	case b.recipe.Language.Name == "Go" && fileinfo.IsFolder(b.recipe.SourcePaths(b.dir)[0]):
 		pkg := strings.TrimSuffix("./"+b.recipe.Sources[0], "/.")
 		return ShellCommands{Run: append(inFolder(folder, "go", "run"), pkg)}
@@ -50,6 +49,37 @@ func (b *buildState) projectCommands(spec runner.Spec) ShellCommands {
 		return ShellCommands{Run: b.pythonCommand(spec)}
 	}
 	return ShellCommands{}
+}
+
+func (b *buildState) cargoCommands(folder, product string) (commands ShellCommands) {
+	run := []string{"cargo", "run", "-q", "--release", "--bin", fileinfo.Stem(filepath.ToSlash(product))}
+	copyWords, copied := b.copyCommand()
+	switch out := b.outputPath(); {
+	case copied != "" && !fileinfo.IsFile(filepath.Join(folder, "Cargo.lock")): // Cargo writes it beside the manifest
+		commands.Build, folder = copyWords, copied
+	case out != "":
+		run = append(run, "--target-dir", out)
+	}
+	if folder != "." {
+		run = append(run, "--manifest-path", filepath.Join(folder, "Cargo.toml"))
+	}
+	if len(b.args) > 0 {
+		run = append(run, "--")
+	}
+	commands.Run = run
+	return commands
+}
+
+// copyCommand returns a command that copies a project to [buildState.outputPath], and that path, for a tool that
+// writes among the sources. The path is "" if there is none, or if the project needs files outside its folder.
+func (b *buildState) copyCommand() (words []string, copied string) {
+	out := b.outputPath()
+	original, err := filepath.Abs(b.recipe.OriginalDir)
+	isWhole := b.dir.ProgramDir == b.dir.Src
+	if out == "" || err != nil || osfile.Within(out, original) || !isWhole || runtime.GOOS == "windows" {
+		return nil, ""
+	}
+	return []string{"cp", "-Rf", b.original(b.dir.Src) + "/.", out}, out
 }
 
 // pythonCommand returns the command for a module of a package or for a project's script, and otherwise nil.

@@ -27,7 +27,8 @@ import (
 // preparer holds the settings of one call of [Compile].
 type preparer struct {
 	build.Builder
-	tools *Tools
+	tools        *Tools
+	manualOutput string // see [Options.ManualOutput]
 	// isRelease makes C and C++ compile with NDEBUG defined, as they do in a release build of CMake.
 	isRelease bool
 	sourceAccess
@@ -58,7 +59,7 @@ func Compile(ctx context.Context, r runner.Runner, submission Submission, option
 	p := preparer{
 		sourceAccess: submission.Variant.sourceAccess,
 		Runner:       r, BuildRoot: options.BuildRoot, CacheRoot: options.CacheRoot, WallLimit: options.WallLimit,
-		Local: options.Local, Progress: options.Progress,
+		Local: options.Local, Progress: options.Progress, manualOutput: options.ManualOutput,
 	}
 	defer debuglog.Phase(ctx, "prepare")()
 	if program, ok := tsxProgram(submission.Command); ok && submission.Path == "" {

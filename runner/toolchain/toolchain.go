@@ -62,6 +62,9 @@ type Options struct {
 	// CacheRoot is the folder that keeps compiled standard libraries between submissions; empty means
 	// the user's cache folder. A submission can only read from it.
 	CacheRoot string
+	// ManualOutput is an existing folder, into which the commands of [Prepared.ByHand] build, so that they leave
+	// nothing among the sources. If it is empty, they build beside the sources.
+	ManualOutput string
 	// WallLimit bounds the time of each step of a build; zero means a minute.
 	WallLimit time.Duration
 	// Local marks the submission as the user's own, rather than a student's that is being graded. A

@@ -161,3 +161,16 @@ func TestWhichFindingMovesToTheFront(t *testing.T) {
 		})
 	}
 }
+
+func TestAnHWThatMayFollowTheISRComesAfterIt(t *testing.T) {
+	r := result.Result{
+		Verdict: result.WrongAnswer, NextStage: "1-log",
+		Mistakes: []result.Claim{
+			{ID: "hw", Stage: "2-fetch", FailsFrom: "1-log", FollowsISR: true},
+			{ID: "isr", Stage: "3-shrink", FailsFrom: "1-log"},
+		},
+	}
+	if all := List(r); len(all) != 2 || all[0].ID != "isr" {
+		t.Errorf("got %q", headings(all))
+	}
+}

@@ -10,7 +10,7 @@ func (s Syntax) bitRules() []Rule {
 	const (
 		target = `([\w)\]] *)`                                           // the end of the left operand
 		value  = `((?:[^();{}\n]|\(BALANCED\))*(?:[\w\]]|\(BALANCED\)))` // the right one, such as `1 << (i - 1)`
-		shift  = `(\(?1\w* *<<|\w*(?i:bit|mask)\w*[(\[])`                // the start of a single bit, such as `1u <<` or `BIT(`
+		shift  = `(\(?1\w* *<<|\w*(?i:bit|mask)\w*[(\[])`                // such as `1u <<` or `BIT(`
 	)
 	not := cmp.Or(s.Complement, "~")
 	set, unset := "$1|= $2", "$1&= "+not+"($2)"

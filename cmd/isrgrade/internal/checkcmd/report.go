@@ -104,11 +104,23 @@ func writeReport(c *console.Console, settings checkSettings, r result.Result, te
 // reportOptions returns the options that all formats share.
 func reportOptions(c *console.Console, ctx *cli.Context, settings checkSettings) report.Options {
 	options := report.Options{Command: new(replayCommand(c, ctx, settings)), Site: settings.site}
-	// A report that is written to a file, or to the log of a CI job, is often read on another machine.
-	if settings.format.forTerminal && settings.output == "" && !isCIJob() {
+	if settings.isReadHere() {
 		options.SaveInput = saveInput
 	}
 	return options
+}
+
+// isReadHere reports whether the report's commands may name files in the cache. A report that is written to a file, or
+// to the log of a CI job, is often read on another machine.
+func (s checkSettings) isReadHere() bool { return s.format.forTerminal && s.output == "" && !isCIJob() }
+
+// manualOutput returns the folder into which the report's commands build the program, or "" if there is none.
+func manualOutput(settings checkSettings) string {
+	folder := config.CacheFile("try")
+	if settings.asBatch || !settings.isReadHere() || folder == "" || os.MkdirAll(folder, 0o700) != nil {
+		return ""
+	}
+	return folder
 }
 
 // completeResult fills in the fields of a result that come from the command line, and converts it to the

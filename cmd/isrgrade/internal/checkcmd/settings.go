@@ -71,6 +71,7 @@ func newCheckSettings(c *console.Console, ctx *cli.Context, program toolchain.Su
 	if s.grader, err = setup.NewGrader(ctx.Context, s.config, settings, s.request(ctx)); err != nil {
 		return s, err
 	}
+	s.grader.Toolchain.ManualOutput = manualOutput(s)
 	s.open, s.jobs = console.NewOpener(settings.Confine), max(1, min(settings.Jobs, s.cases.suite.Len()))
 	if s.asBatch {
 		s.open = console.NewClassOpener(settings.Confine, c.Stderr)

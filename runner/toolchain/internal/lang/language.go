@@ -53,8 +53,8 @@ type Language struct {
 	BuildEnv, RunEnv []string // environment variables for Build and Run, as NAME=value
 	// ManualBuild and ManualRun are the commands that a user would type to build and run the program
 	// without isrgrade. Their placeholders refer to the original files, not the copies. They may use
-	// two more placeholders: {stem} is the main file without its extension, and {./main} is the main
-	// file written as a command.
+	// two more placeholders: {stem} is the path of the output without an extension, and {./main} is the
+	// main file written as a command. Here, {folder} is where classes go.
 	ManualBuild, ManualRun string
 	// ScriptFunction is the function of the main file that the project names as its script, or "". Adapt sets it.
 	ScriptFunction string
