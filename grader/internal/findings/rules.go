@@ -116,7 +116,7 @@ func (b builder) mistake(claim result.Claim) Finding {
 		f.rank = consequence
 		f.details = append(f.details, f.Text...)
 		f.Text = NoteLabel.of("The ISR is wrong in this reply too. Correct that first, since the HW may only follow it")
-		f.short = claim.Title + ", perhaps only because its ISR is wrong"
+		f.Title += ", perhaps only because its ISR is wrong"
 	}
 	f.Text = slices.Concat(NoteLabel.of(f.Example.earlierFault()), f.Text)
 	return f
