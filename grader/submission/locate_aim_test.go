@@ -28,7 +28,7 @@ func TestIntegrationTheSearchAimsAtTheFirstFinding(t *testing.T) {
 		{"a certain name", ">= lag_max", "shrink-at-limit", true, atLimit},
 		{"a missing maximum", "hw = lowest", "hw-decreases", true, []string{"    if (lowest > hw)\n    ", ""}},
 		{"a missing condition", "in_isr[f] = 1", "early-rejoin", true, []string{"    if (leo[f] >= hw)\n    ", ""}},
-		{"a missing branch has no line", "", "", false, noSecondBranch},
+		{"a missing branch has no edit", "", "", false, noSecondBranch},
 		{"two certain names", ">= lag_max", "shrink-at-limit", false, slices.Concat(atLimit, noSecondBranch)},
 		{"a name beside unexplained output", ">= lag_max", "shrink-at-limit", false,
 			slices.Concat(atLimit, noSecondBranch, oddWrites)},

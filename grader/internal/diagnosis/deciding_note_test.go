@@ -55,8 +55,8 @@ func TestAnExampleWithoutAMistakeKeepsTheNoteOnItsLastEvent(t *testing.T) {
 		trace, note string
 	}{
 		{kafka.Track(), "LAG_MAX 250\nMIN_ISR 1\nBROKERS 5@50 6@60\nLOG 0 HW 0\n" +
-			"t=0 LEADER epoch 1 version 1 replicas 5,6 isr 5,6\nt=300 CHECK\n" +
-			"t=310 LEADER epoch 1 version 2 replicas 5,6 isr 5,6\nt=320 ANSWER OK\nt=330 CHECK\n", "is ignored"},
+			"t=300 LEADER epoch 1 version 1 replicas 5,6 isr 5,6\nt=600 CHECK\n" +
+			"t=610 LEADER epoch 1 version 2 replicas 5,6 isr 5,6\nt=620 ANSWER OK\nt=630 CHECK\n", "is ignored"},
 		{produce.Track(), "LAG_MAX 250\nMIN_ISR 1\nREPLICAS 5 6\n" +
 			"t=0 APPEND 7\nt=10 RESIGN\nt=20 FETCH 6 offset 4\nt=30 STATUS\n", "no longer the leader"},
 	} {
@@ -76,10 +76,11 @@ func TestAnExampleWithoutAMistakeKeepsTheNoteOnItsLastEvent(t *testing.T) {
 
 func TestOnlyAnHWThatIsNeverWrongAloneFollowsTheISR(t *testing.T) {
 	for mistakes, want := range map[string]bool{
-		"hw-is-leader-leo expels-below-hw": true, // a member without all records leaves, so the HW fits the ISR
-		"hw-is-leader-leo shrink-at-limit": false,
+		// A member without all records leaves, so the HW fits the ISR.
+		"hw-is-leader-leo expels-below-hw shrink-at-limit never-fetched-out": true,
+		"hw-is-leader-leo shrink-at-limit":                                   false,
 	} {
-		in := inputOf(t, programOf(rulesWith(append(strings.Fields(mistakes), "min-isr-ignored")...)), 0)
+		in := inputOf(t, programOf(rulesWith(strings.Fields(mistakes)...)), 0)
 		d, err := Diagnose(t.Context(), in, in.Scored)
 		if err != nil {
 			t.Fatal(err)
