@@ -68,7 +68,8 @@ func TestAnExampleWithoutAMistakeKeepsTheNoteOnItsLastEvent(t *testing.T) {
 		example := &result.Counterexample{Difference: &result.Difference{Step: last}}
 		markLastEvent(trace, example)
 		notes := example.Notes
-		if len(notes) != 1 || !notes[0].IsDeciding || notes[0].Step != last-1 || !strings.Contains(notes[0].Text, test.note) {
+		if len(notes) != 1 || !notes[0].IsDeciding || notes[0].Step != last-1 ||
+			!strings.Contains(notes[0].Text, test.note) {
 			t.Errorf("%s: got %+v, want %q on the last command but one", test.track.ID, notes, test.note)
 		}
 	}
