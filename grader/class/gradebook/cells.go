@@ -53,8 +53,9 @@ func (c *column) withSeparator(number string) string {
 }
 
 // moodleZero is written in place of 0 into Moodle's worksheet, because the import of Moodle 5.3 skips every grade that
-// is false in PHP. This is the smallest grade that Moodle stores. It shows as 0.00, and [parsePoints] reads it as 0.
-const moodleZero = "0.00001"
+// is false in PHP. Moodle keeps five decimals, so it stores a true zero. A number that it would keep does not do:
+// a late penalty is stored as a percentage of the grade, which then overflows and stops the import.
+const moodleZero = "0.000001"
 
 // pointsCell returns points as a CSV cell. Blackboard's documentation asks for quotes, which its downloads have too.
 func (c *column) pointsCell(score result.Points) string {

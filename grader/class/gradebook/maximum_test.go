@@ -41,6 +41,7 @@ func TestAMaximumThatTheSheetStatesCounts(t *testing.T) {
 func TestAMaximumOfSakaiOrGradescopeMustHavePoints(t *testing.T) {
 	for _, test := range []struct{ sheet, column, want string }{
 		{strings.Replace(sakaiLab, "10.0", "0", 1), "Lab", "at most 0 points"},
+		{sakaiLab, "* Lab", "Sakai's comments"},
 		{strings.Replace(gradescopeLab, "10.0", "0.0", 1), "Total Score", "at most 0 points"},
 		{strings.Replace(gradescopeLab, "10.0", "", 1), "Total Score", `keep the column "Max Points"`},
 	} {
@@ -97,8 +98,8 @@ func TestOnlyAFreshDownloadIsFilled(t *testing.T) {
 func TestOnlyMoodlesWorksheetGetsATinyGradeForAZero(t *testing.T) {
 	const worksheet = "Identifier,Status,Grade,Maximum grade\nParticipant 5,No submission,%s,%s\n"
 	for _, test := range []struct{ name, sheet, want string }{
-		{"Moodle", fmt.Sprintf(worksheet, "@", "100.00"), "0.00001"},
-		{"Moodle with decimal commas", fmt.Sprintf(worksheet, "@", `"100,00"`), `"0,00001"`},
+		{"Moodle", fmt.Sprintf(worksheet, "@", "100.00"), "0.000001"},
+		{"Moodle with decimal commas", fmt.Sprintf(worksheet, "@", `"100,00"`), `"0,000001"`},
 		{"Canvas", canvasLab + "Ann,5,@\n", "0"},
 		{"an own list", "ID,Grade\n5,@\n", "0"},
 	} {

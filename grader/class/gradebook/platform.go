@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strings"
 
 	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/gradesheet"
@@ -120,6 +121,8 @@ func (c *column) checkMaximum(results []assessment.Assessment, scales bool) erro
 	}
 	statesMaximum := slices.Contains([]platform{blackboard, brightspace, sakai, gradescope}, c.platform)
 	switch {
+	case strings.HasPrefix(title, "* ") && c.hasTitle("student id"):
+		return refuse("has Sakai's comments", "name the column without the star")
 	case showsPercentages.MatchString(title) && c.max.points != 100*100: // Points counts hundredths
 		return refuse("shows percentages, so a number in it may not mean points",
 			"set its primary display to Score in Blackboard, and download the sheet again")

@@ -104,7 +104,7 @@ func TestOnlyAStatusThatMeansNoSubmissionAllowsAZero(t *testing.T) {
 
 func TestTheStatusIsFoundByItsTitleAfterTheColumnsWereMoved(t *testing.T) {
 	const sheet = "ID,Bewertung,Bestwertung,Status\nTeilnehmer/in5,,100,Keine Abgabe\nTeilnehmer/in6,,100,Erneut geöffnet\n"
-	want := strings.Replace(sheet, ",,", ",0.00001,", 1)
+	want := strings.Replace(sheet, ",,", ",0.000001,", 1)
 	if got := fillWith(t, sheet, Options{ZeroMissing: true}).Text; string(got) != want {
 		t.Errorf("the sheet is %q; want %q", got, want)
 	}

@@ -9,8 +9,9 @@ import (
 	"isrgrade/grader/internal/table"
 )
 
-// sumPattern matches a number as a spreadsheet shows it, such as 15.75, 1.234,5 or 80%.
-var sumPattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`^-?\d[\d.,]* ?%?$`) })
+// sumPattern matches a number as a spreadsheet shows it, such as 15.75, 1.234,5 or 80%, or an error in its place, such
+// as the #DIV/0! of the average of an empty column.
+var sumPattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`^-?\d[\d.,]* ?%?$|^#[A-Z/0]+!?$`) })
 
 // rowsWithoutSums returns the rows without the sums and averages that an instructor's own list may end with.
 func (l *List) rowsWithoutSums() []table.Row {
@@ -42,7 +43,7 @@ func (l *List) isRowOfSums(row table.Row) bool {
 func isTitleOfSums(text string) bool {
 	titles := []string{
 		"total", "totals", "grand total", "sum", "sums", "average", "averages", "class average", "avg", "mean",
-		"median",
+		"median", "standard deviation", "std. dev.", "std dev", "stdev", "pass rate",
 		"summe", "gesamt", "durchschnitt", "mittelwert", "somme", "moyenne", "suma", "promedio", "totale", "totaal",
 	}
 	return slices.Contains(titles, NormalizeTitle(strings.TrimSuffix(text, ":")))

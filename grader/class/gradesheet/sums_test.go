@@ -10,6 +10,8 @@ func TestALastRowOfSumsIsNoStudent(t *testing.T) {
 	for _, test := range []struct{ name, text, want string }{
 		{"a total", class + "Total,,7.5\n", "ada"},
 		{"a total and an average", class + "SUM:,,7.5\nAverage,,\"75,0 %\"\n,,\n", "ada"},
+		{"the average of an empty column", class + "Mittelwert,,#DIV/0!\n", "ada"},
+		{"several rows", class + "Class average,,7.5\nStd. dev.,,1.2\nPass rate,,80%\n", "ada"},
 		{"the word is in the column of names", class + ",Total,7.5\n", "ada"},
 		{"an unknown heading of ids", "NetID,quiz\naa1,7\nbb2,8\ncc3,9\nTotal,24\n", "aa1 bb2 cc3"},
 		{"a student follows", class + "total,,7.5\nben,Ben Bell,\n", "ada total ben"},
