@@ -2,6 +2,7 @@ package class
 
 import (
 	"context"
+	"time"
 
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/folder"
@@ -95,11 +96,27 @@ func (b Grades) pagesToSend(tracks report.Tracks) (map[string]pages.Page, error)
 	if err != nil {
 		return nil, err
 	}
-	if !state.Run.Time.Equal(b.run.Time) || len(state.Store.Log) != len(b.store.Log) {
-		return nil, refusal.New("run the command again", "another command has just changed %s", b.out)
+	if err := b.checkSameAs(state.Run.Time, state.Store); err != nil {
+		return nil, err
 	}
 	plan := Plan{Out: b.out, Tracks: tracks, Students: LoadState(b.out).storedRoster()}
 	return pages.ToSend(storedSession(plan, state.Run, results, state.Store).forReports(state.Run))
+}
+
+// CheckCurrent returns a *refusal.Error if a run or a decision has changed the output folder since b was read.
+func (b Grades) CheckCurrent() error {
+	now, err := ReadGrades(b.out)
+	if err != nil {
+		return err
+	}
+	return b.checkSameAs(now.run.Time, now.store)
+}
+
+func (b Grades) checkSameAs(runTime time.Time, store decision.Store) error {
+	if runTime.Equal(b.run.Time) && len(store.Log) == len(b.store.Log) {
+		return nil
+	}
+	return refusal.New("run the command again", "another command has just changed the scores in %s", b.out)
 }
 
 // RememberMoodle stores what a plan has found in Moodle, and whether its scores were converted. It stores the grades

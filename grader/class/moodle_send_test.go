@@ -349,6 +349,51 @@ func TestWhatTheGradebookDoesWithAGrade(t *testing.T) {
 	}
 }
 
+func TestAnExtensionOfOneMemberKeepsTheZeroFromTheGroup(t *testing.T) {
+	c, _, _ := newGradedClass(t, fakemoodle.Settings{Teams: true})
+	cy := c.site.Enroll(fakemoodle.Student{First: "Cy", Group: "Blue"})
+	c.site.Enroll(fakemoodle.Student{First: "Di", Group: "Blue", Extension: time.Now().Add(48 * time.Hour)})
+	ed := c.site.Enroll(fakemoodle.Student{First: "Ed", Group: "Green"})
+	c.mustBatch()
+	c.send(true)
+	c.want(cy, "/ 0 []")
+	c.want(ed, "0/0 0 []")
+}
+
+func TestPointsWithoutASubmissionGetTheLatePenalty(t *testing.T) {
+	c, _, ben := newGradedClass(t, fakemoodle.Settings{LatePenalty: 10})
+	request := Request{IDs: []string{"Ben Example"}, Adjustment: points(60)}
+	if _, _, err := RecordDecision(c.plan.Out, request, c.plan.Tracks); err != nil {
+		t.Fatal(err)
+	}
+	c.send(true)
+	c.want(ben, "60/50 0 [feedback.html]")
+}
+
+func TestAWriteKnowsTheGradeOfAnEarlierAttempt(t *testing.T) {
+	c, ada, _ := newGradedClass(t, fakemoodle.Settings{Attempts: 3})
+	c.site.TypeGrade(ada, "5")
+	c.site.Advance(time.Minute)
+	c.handIn(ada, "second")
+	c.mustBatch()
+	planned, _, err := c.trySend(t.Context(), gradeplan.Choices{})
+	if err != nil || len(planned.Writes) != 1 || fmt.Sprint(planned.Writes[0].InGradebook[0]) != "5" {
+		t.Errorf("%d writes, and the error is %v; want one that replaces 5", len(planned.Writes), err)
+	}
+}
+
+func TestADecisionOutdatesTheGradesThatWereRead(t *testing.T) {
+	c, _, _ := newGradedClass(t, fakemoodle.Settings{})
+	book, err := ReadGrades(c.plan.Out)
+	if err := errors.Join(err, book.CheckCurrent()); err != nil {
+		t.Fatal(err)
+	}
+	c.decideOnFirst(points(1))
+	if book.CheckCurrent() == nil {
+		t.Error("the grades from before the decision count as current")
+	}
+}
+
 func TestOneChangeInALargeClassTakesFewRequests(t *testing.T) {
 	c, ada, _ := newGradedClass(t, fakemoodle.Settings{Attempts: 3})
 	for i := range 498 {

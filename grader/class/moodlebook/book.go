@@ -9,6 +9,7 @@
 package moodlebook
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"time"
@@ -125,19 +126,35 @@ func (b *Book) readDueDates(ctx context.Context, all []*student) error {
 		due, isKnown := dates[s.UserID]
 		switch {
 		case s.Work.HasWork():
-			s.whyNoZero = ""
+			s.whyNoOwnZero = ""
 		case b.Live.TeamSubmission && (b.Live.IsBlind() || s.isUnreleased(b.Live.Assignment)):
-			s.whyNoZero = "until the grades are released, Moodle does not show that of a group without a submission"
+			s.whyNoOwnZero = "until the grades are released, Moodle does not show that of a group without a submission"
 		case isKnown:
-			s.whyNoZero = moodle.WhyNoZero(b.Live.Assignment, due, time.Now())
+			s.whyNoOwnZero = moodle.WhyNoZero(b.Live.Assignment, due, time.Now())
 		default:
-			s.whyNoZero = "the student's due date cannot be read"
+			s.whyNoOwnZero = "the student's due date cannot be read"
 			if err != nil {
-				s.whyNoZero += ": " + err.Error()
+				s.whyNoOwnZero += ": " + err.Error()
 			}
 		}
 	}
+	for _, s := range all {
+		s.whyNoZero = cmp.Or(s.whyNoOwnZero, b.whyNoZeroInGroup(s))
+	}
 	return nil
+}
+
+// whyNoZeroInGroup names a member who may still hand in the work of the student's group.
+func (b *Book) whyNoZeroInGroup(s *student) string {
+	if !b.Live.TeamSubmission || s.Work.HasWork() {
+		return ""
+	}
+	for _, other := range b.students {
+		if other.GroupID == s.GroupID && other.whyNoOwnZero != "" {
+			return other.label() + " may still hand in for the group"
+		}
+	}
+	return ""
 }
 
 func userIDs(all []*student) (users []int64) {

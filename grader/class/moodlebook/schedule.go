@@ -21,6 +21,9 @@ type Write struct {
 	// OpensAttempt is set if Moodle may answer it with a new attempt. UsesEmptyAttempt is set if the student has handed
 	// in nothing for the present one, which is then lost. A grade for an earlier attempt would not reach the gradebook.
 	OpensAttempt, UsesEmptyAttempt bool
+	// InGradebook has for each item the grade that the write replaces in the gradebook, or nil. It may be that of an
+	// earlier attempt. It is set only with Grade.
+	InGradebook []*result.Points
 
 	students []*student
 	attempt  int
@@ -122,6 +125,9 @@ func (b *Book) forNewestAttempt(w Write) Write {
 	w.attempt = newest.Attempt
 	w.OpensAttempt = opensAttempt(b.Live.Assignment, newest.Attempt, *w.Grade)
 	w.UsesEmptyAttempt = w.OpensAttempt && !newest.HasWork()
+	for _, s := range w.students {
+		w.InGradebook = append(w.InGradebook, s.inGradebook())
+	}
 	return w
 }
 

@@ -23,7 +23,8 @@ type student struct {
 	hasRecord bool
 	item      moodle.GradebookItem
 	hasItem   bool
-	whyNoZero string // why the due date forbids a zero, or ""
+	// whyNoZero says why a due date forbids a zero, or is "". whyNoOwnZero leaves out those of the other members.
+	whyNoZero, whyNoOwnZero string
 }
 
 // setRecord takes the first of the grades that is for the newest attempt. In a group's assignment, the list of grades

@@ -22,9 +22,9 @@ func MoodleChanges(out io.Writer, r moodlebook.Result, book class.Grades, comman
 	l := moodleList(out, r, book, command)
 	var changes, pagesAlone []string
 	for _, w := range r.Writes {
-		for _, it := range w.Items {
+		for at, it := range w.Items {
 			if it.Write != nil {
-				changes = append(changes, describeWrite(w, it))
+				changes = append(changes, describeWrite(w, at))
 			} else if w.Grade == nil {
 				pagesAlone = append(pagesAlone, planreport.Label(it))
 			}
@@ -60,10 +60,12 @@ func MoodleChanges(out io.Writer, r moodlebook.Result, book class.Grades, comman
 
 const maxNamedStudents = 20
 
-func describeWrite(w moodlebook.Write, it gradeplan.Item) string {
-	old := "(empty)"
+func describeWrite(w moodlebook.Write, item int) string {
+	it, old := w.Items[item], "(empty)"
 	if it.Grade.Points != nil {
 		old = it.Grade.Points.String()
+	} else if earlier := w.InGradebook[item]; earlier != nil {
+		old = earlier.String() + " (for an earlier attempt)"
 	}
 	text := planreport.Label(it) + ": " + old + " -> " + it.Write.String()
 	if w.UsesEmptyAttempt {
@@ -146,7 +148,7 @@ func noteTitle(kind moodlebook.NoteKind) string {
 		moodlebook.PageWouldReopen: "no new page, because saving it would open the student's next attempt",
 		moodlebook.PageRefused:     "no page, because a file could not be transferred",
 		moodlebook.GroupWouldReopen: "groups that get no grade, because their members cannot be written together, " +
-			"and the first would open the next attempt; settle the other members, or grade them in Moodle",
+			"and the first would open the next attempt; grade them in Moodle",
 		moodlebook.ChangedMeanwhile: "not written, because something has changed in Moodle while this command ran",
 		moodlebook.NotSaved:         "not saved by Moodle",
 		moodlebook.Frozen: "not saved by Moodle, which from release 5.3 keeps a grade that is released or ready for " +

@@ -114,7 +114,11 @@ func (j *moodleJob) confirm() bool {
 	return false
 }
 
+// write sends the changes. The user may change a score in another terminal, both at the question and during the writes.
 func (j *moodleJob) write(planned moodlebook.Result) error {
+	if err := j.book.CheckCurrent(); err != nil {
+		return exit.ClassError(fmt.Errorf("nothing is sent: %w", err))
+	}
 	defer j.c.DelayExit()() // An interrupt must not end the process between a write and its record.
 	bar := display.NewBatchProgress(j.c.Stderr)
 	sent, err := j.moodle.Send(j.ctx.Context, planned, bar.Sent)
@@ -127,7 +131,10 @@ func (j *moodleJob) write(planned moodlebook.Result) error {
 	if planned.Writes == nil {
 		return nil
 	}
-	return j.c.Print(func(out io.Writer) { fmt.Fprintf(out, "Sent %s.\n", count) })
+	if err := j.c.Print(func(out io.Writer) { fmt.Fprintf(out, "Sent %s.\n", count) }); err != nil {
+		return err
+	}
+	return exit.ClassError(j.book.CheckCurrent())
 }
 
 // verify compares what was last read with the results. The argument listed is the plan that send has printed.
