@@ -121,6 +121,8 @@ type Report struct {
 	Feedback pages.Platform
 	// ChangedPages counts the pages in FeedbackFile that its last version lacked, or had with other content.
 	ChangedPages int
+	// RevealingPages is the result of [pages.Revealing].
+	RevealingPages []string
 	// EditedCSV is the path under which a CSVFile that somebody had edited was kept, or "".
 	EditedCSV string
 	// NoFeedback are the students whom FeedbackFile leaves out, each with the reason as the note.

@@ -102,6 +102,14 @@ func TestRememberedFlagsApplyWhereTheyFit(t *testing.T) {
 	}
 }
 
+func TestARememberedNameOfTwoColumnsChoosesNeither(t *testing.T) {
+	sheet := sheetOf(t, "Student,ID,Lab (8),Lab (9)\n  Points Possible,,100,100\nS,5,,\n")
+	options := Options{Last: decision.SheetFlags{Column: "Lab (1)"}}
+	if _, err := sheet.fillAlone(fourWith80()[:1], options); err == nil || !strings.Contains(err.Error(), "--column") {
+		t.Errorf("the error is %v; want one that asks for --column", err)
+	}
+}
+
 func TestAPlatformsColumnNeedsAMaximum(t *testing.T) {
 	for text, want := range map[string]string{
 		"Student,ID,Lab (1)\nS,5,\n":                "Points Possible",

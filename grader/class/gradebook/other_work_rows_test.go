@@ -47,10 +47,10 @@ func TestWhomWorkThatNoRunHasSeenKeepsFromAScoreOrAZero(t *testing.T) {
 }
 
 func TestAChosenSubmissionIsFilledInAlthoughAnotherIsNotGraded(t *testing.T) {
-	options := Options{Ungraded: studentsOf(byEmail(0)...)}
-	options.Conclude = func([]uploaded.Row, []decision.Entry) attention.Conclusions {
-		return attention.Conclusions{"5": {Displaces: []string{"5", "ann@x.org"}}}
-	}
+	options := Options{Ungraded: studentsOf(byEmail(0)...),
+		Conclude: func([]uploaded.Row, []decision.Entry) attention.Conclusions {
+			return attention.Conclusions{"5": {Displaces: []string{"5", "ann@x.org"}}}
+		}}
 	const sheet = "ID,Email,Grade\n5,ann@x.org,\n6,bo@x.org,\n"
 	if got := changesOf(fillWith(t, sheet, options, resultsOfRows(0b011)...)); got != "5=80 6=80" {
 		t.Errorf("wrote %q", got)

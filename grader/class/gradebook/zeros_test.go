@@ -131,8 +131,8 @@ func TestWhichRememberedRowShowsThatASubmissionIsOfAnotherSection(t *testing.T) 
 	} {
 		bo := resultOf("6", 8000)
 		bo.Name = test.author
-		options := Options{Column: "Lab", ZeroMissing: true, Missing: []students.Student{{ID: "9", Name: "Di Elm"}}}
-		options.Rows = []uploaded.Row{{ID: "6", Keys: test.keys, Column: test.column}}
+		options := Options{Column: "Lab", ZeroMissing: true, Missing: []students.Student{{ID: "9", Name: "Di Elm"}},
+			Rows: []uploaded.Row{{ID: "6", Keys: test.keys, Column: test.column}}}
 		if got := fillWith(t, test.sheet, options, bo, resultOf("7", 9000)); givesZero(got, "5") != test.want {
 			t.Errorf("%s: wrote %q; want a zero for 5: %t", test.name, changesOf(got), test.want)
 		}

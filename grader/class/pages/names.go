@@ -2,10 +2,15 @@ package pages
 
 import (
 	"fmt"
+	"maps"
+	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 
+	"isrgrade/grader/class/folder"
 	"isrgrade/grader/class/journal"
+	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/class/students"
 )
 
@@ -38,6 +43,17 @@ const (
 
 // deviceName matches the names that Windows reserves for devices, with any extension.
 var deviceName = regexp.MustCompile(`^(?i:con|prn|aux|nul|com\d|lpt\d)(?:\.|$)`)
+
+// Revealing returns the pages that show hidden cases although those of the class do not, relative to the output folder.
+func Revealing(run manifest.Manifest) (paths []string) {
+	names := pageNames(run.Submissions)
+	for _, id := range slices.Sorted(maps.Keys(run.PageShow)) {
+		if run.PageShow[id].RevealsInput() && !run.Show.RevealsInput() && names[id] != "" {
+			paths = append(paths, filepath.Join(folder.PageFolder, names[id]))
+		}
+	}
+	return paths
+}
 
 // pageName escapes an id so that different ids get different file names. It keeps letters, digits and
 // '_'. It also keeps '-' and '.', except at the start, where they would make the name look like a

@@ -178,6 +178,7 @@ func batchPlan(
 	if err != nil {
 		return class.Plan{}, err
 	}
+	cfg.Site = site // The next run gets the address in this form, and must not take that for a change.
 	stated, err := statedSettings(ctx, cfg, state)
 	if err != nil {
 		return class.Plan{}, err

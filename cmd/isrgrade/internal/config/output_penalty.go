@@ -26,7 +26,8 @@ func (c *Config) outputPenalty() (*result.Points, error) {
 	penalty, err := ParsePoints(string(c.WithOutputPenalty().OutputPenalty))
 	if err != nil || *penalty > result.Hundred {
 		const advice = "give a percentage from 0 to 100 with at most two decimals, as in 10"
-		return nil, c.errorAt(result.OutputPenaltyKey, advice, "it is %q", c.OutputPenalty)
+		remedy := adviceFor(string(c.OutputPenalty), advice)
+		return nil, c.errorAt(result.OutputPenaltyKey, remedy, "it is %q", c.OutputPenalty)
 	}
 	if *penalty == result.Hundred {
 		return nil, nil

@@ -158,7 +158,8 @@ func (c *Config) weights() (map[string]int64, error) {
 		text := string(c.Weights[id])
 		var hundredths result.Points
 		if err := hundredths.UnmarshalJSON([]byte(text)); err != nil || strings.Trim(text, ".") == "" || hundredths > maxWeight {
-			return nil, c.errorAt(path, "give a number from 0 to 1000000 with at most two decimals, as in 12.5", "the weight is %q", text)
+			const advice = "give a number from 0 to 1000000 with at most two decimals, as in 12.5"
+			return nil, c.errorAt(path, adviceFor(text, advice), "the weight is %q", text)
 		}
 		weights[id] = int64(hundredths)
 	}

@@ -16,7 +16,7 @@ const maxTotal = 100 * result.Hundred
 func ParseTotal(text string) (result.Total, error) {
 	points, err := ParsePoints(text)
 	if err != nil || *points == 0 || *points > maxTotal {
-		return 0, fmt.Errorf("%q; %s", text, totalAdvice)
+		return 0, fmt.Errorf("%q; %s", text, adviceFor(text, totalAdvice))
 	}
 	return result.NewTotal(*points), nil
 }
@@ -31,7 +31,7 @@ func (c Config) Total() result.Total {
 
 func (c *Config) checkTotal() error {
 	if _, err := ParseTotal(string(c.Points)); err != nil && c.Points != "" {
-		return c.errorAt(manifest.TotalKey, totalAdvice, "it is %q", c.Points)
+		return c.errorAt(manifest.TotalKey, adviceFor(string(c.Points), totalAdvice), "it is %q", c.Points)
 	}
 	return nil
 }
@@ -63,7 +63,8 @@ var pointsPattern = regexp.MustCompile(`^\d{1,6}(\.\d{1,2})?$`)
 // so the caller must put the start of the sentence before it, as in "--points is ".
 func ParsePoints(text string) (*result.Points, error) {
 	if !pointsPattern.MatchString(text) {
-		return nil, fmt.Errorf("%q; give a number from 0 with at most two decimals, as in 12.5", text)
+		const advice = "give a number from 0 with at most two decimals, as in 12.5"
+		return nil, fmt.Errorf("%q; %s", text, adviceFor(text, advice))
 	}
 	points := new(result.Points)
 	return points, points.UnmarshalJSON([]byte(text))
@@ -72,9 +73,23 @@ func ParsePoints(text string) (*result.Points, error) {
 // ParseAmount is like [ParsePoints], but also takes a percentage, such as "10%".
 func ParseAmount(text string) (points *result.Points, isPercent bool, err error) {
 	number, isPercent := strings.CutSuffix(text, "%")
+	number = strings.TrimSuffix(number, " ")
 	if points, err = ParsePoints(number); err != nil {
 		const advice = "give a number from 0 with at most two decimals, as in 12.5, or a percentage, as in 10%"
-		return nil, false, fmt.Errorf("%q; %s", text, advice)
+		return nil, false, fmt.Errorf("%q; %s", text, adviceFor(strings.TrimRight(text, " %"), advice))
 	}
 	return points, isPercent, nil
+}
+
+// adviceFor returns the advice for a refused number. It names the cause if the text is a number to its writer, and is
+// otherwise the general advice.
+func adviceFor(text, general string) string {
+	if withPoint := strings.Replace(text, ",", ".", 1); withPoint != text && pointsPattern.MatchString(withPoint) {
+		return "write decimals with a point, as in " + withPoint
+	}
+	number, hasSign := strings.CutSuffix(text, "%")
+	if hasSign && pointsPattern.MatchString(strings.TrimSpace(number)) {
+		return "leave out the percent sign, and " + general
+	}
+	return general
 }

@@ -106,6 +106,10 @@ func BatchSummary(w io.Writer, outDir string, r class.Report) {
 		fmt.Fprintf(w, "not cleaned up: %s\n", textfmt.Visible(r.Uncleaned.Error()))
 	}
 	fmt.Fprintf(w, "reports: %s, %s\n", filepath.Join(outDir, folder.IndexFile), filepath.Join(outDir, folder.CSVFile))
+	for _, page := range r.RevealingPages {
+		const text = "page with hidden cases, to send yourself, since neither %s nor grades send has them: %s\n"
+		fmt.Fprintf(w, text, folder.FeedbackFile, textfmt.Visible(filepath.Join(outDir, page)))
+	}
 	if r.Feedback != "" {
 		writeFeedback(w, outDir, r.Feedback, r.NoFeedback)
 	}

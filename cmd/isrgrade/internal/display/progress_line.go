@@ -19,6 +19,9 @@ type ProgressLine struct {
 
 const clearLine = "\r\x1b[K"
 
+// gettingReady is the activity until the first case has ended.
+const gettingReady = "getting the program ready"
+
 // NewProgressLine returns a ProgressLine for a check of the given total number of cases, or nil if out is
 // not a terminal.
 func NewProgressLine(out io.Writer, total int) *ProgressLine {
@@ -26,7 +29,7 @@ func NewProgressLine(out io.Writer, total int) *ProgressLine {
 		return nil
 	}
 	p := &ProgressLine{out: out, total: total}
-	p.Set("getting the program ready")
+	p.Set(gettingReady)
 	return p
 }
 
@@ -39,7 +42,14 @@ func (p *ProgressLine) Restart(activity string) {
 }
 
 // Step counts a finished case.
-func (p *ProgressLine) Step() { p.update(func() { p.done++ }) }
+func (p *ProgressLine) Step() {
+	p.update(func() {
+		p.done++
+		if p.activity == gettingReady {
+			p.activity = "running the program"
+		}
+	})
+}
 
 // update calls change under the lock, and redraws the line.
 func (p *ProgressLine) update(change func()) {
