@@ -180,7 +180,8 @@ func TestALaterDueDateGetsNoZeroAndFeedbackIsLeftOut(t *testing.T) {
 	withWorkflow = bytes.ReplaceAll(withWorkflow, []byte("Assignment is overdue by: 1 hour 6 mins"), []byte("Not marked"))
 	for _, text := range [][]byte{english, withUnknownTitles(english), withWorkflow} {
 		filling := newMoodleTerm(t, nil).fill(text, gradebook.Options{ZeroMissing: true})
-		zeros := regexp.MustCompile(`(?m)^"Participant (\d+)".*,0,20.00,Yes,-,-$`).ReplaceAllString(string(filling.Text), "$1")
+		zeros := regexp.MustCompile(`(?m)^"Participant (\d+)".*,0\.000001,20.00,Yes,-,-$`).
+			ReplaceAllString(string(filling.Text), "$1")
 		if _, got, _ := strings.Cut(zeros, "\n"); got != "17\n13\n11\n16\n" {
 			t.Errorf("want zeros for 17, 13, 11 and 16, and the date of the grade last:\n%s", filling.Text)
 		}

@@ -27,6 +27,7 @@ var writingArgs = map[string][]string{
 	"decide":             {"@ ada --accept"},
 	"init":               {""},
 	"grades fill":        {"--results graded --sheet sheet.csv --write @", "--results graded --sheet sheet.csv --write-changes @"},
+	"grades send":        {"--results @ --yes"},
 	"grades verify":      {"--results @ --sheet sheet.csv"},
 	"gen":                {"--vary --cases cases --seed 1 -o @"},
 	"handout":            {"-o @"},

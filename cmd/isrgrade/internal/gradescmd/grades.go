@@ -15,7 +15,7 @@ import (
 func New(c *console.Console) *cli.Command {
 	return &cli.Command{
 		Name:  "grades",
-		Usage: "send the grades to Moodle or fill in a grade sheet, and verify them",
+		Usage: "send grades to Moodle or fill in a sheet, and verify them",
 		Description: "Example: isrgrade grades send --results graded\n" +
 			"         isrgrade grades fill --results graded --sheet grades.csv",
 		Subcommands: []*cli.Command{gradesSendCommand(c), gradesFillCommand(c), gradesVerifyCommand(c)},

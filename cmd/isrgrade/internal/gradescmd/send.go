@@ -76,8 +76,8 @@ func verifyMoodle(c *console.Console, ctx *cli.Context, book class.Grades) error
 func newMoodleJob(c *console.Console, ctx *cli.Context, book class.Grades) (*moodleJob, error) {
 	if book.MoodleAddress() == "" {
 		const text = "the results in %s do not come from Moodle's web service. For a sheet, use grades fill. " +
-			"For Moodle, run isrgrade init --moodle ADDRESS, and then batch without a folder of submissions"
-		return nil, usage.Errorf(text, textfmt.Visible(ctx.String("results")))
+			"For Moodle, run %s, and then batch without a folder of submissions"
+		return nil, usage.Errorf(text, textfmt.Visible(ctx.String("results")), suggest.Example("init --moodle ADDRESS"))
 	}
 	j := &moodleJob{c: c, ctx: ctx, book: book, choices: choices(ctx)}
 	if !ctx.IsSet("scale") {
