@@ -23,6 +23,7 @@ const monday, friday = "2 March 2026, 21:00", "6 March 2026, 21:07"
 type situation struct {
 	// These fields are the user's choices. Those that accept and replace name Ann.
 	verify, accept, replace, keep, zeroMissing bool
+	replaceAll, scale                          bool
 
 	// These fields are the platform, and what it says about Ann.
 	showsWork, ownList                            bool
@@ -31,6 +32,8 @@ type situation struct {
 	handedIn, locked, lateOnPlatform, testStudent bool
 	reopened                                      bool // A new attempt was opened on Friday.
 	outdated, changedWork                         bool
+	mayHandIn, enforcesMax                        bool
+	max                                           result.Points // If set, it replaces the maximum of 100.
 
 	// These fields are what batch has found out about Ann.
 	score                                          result.Points           // If set, it replaces her 80 points.
@@ -59,25 +62,33 @@ func (onlyAnn) Find(students.Person) ([]int, bool) { return []int{0}, true }
 
 func (s situation) plan(t *testing.T) gradeplan.Plan {
 	t.Helper()
-	a := gradeplan.Assignment{Max: result.Hundred, Students: []gradeplan.Student{s.ann()}, Directory: onlyAnn{}}
+	plan, err := s.tryPlan()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return plan
+}
+
+func (s situation) tryPlan() (gradeplan.Plan, error) {
+	a := gradeplan.Assignment{Students: []gradeplan.Student{s.ann()}, Directory: onlyAnn{}}
+	a.Max = cmp.Or(s.max, result.Hundred)
 	a.Features = gradeplan.Features{
-		ShowsWork: s.showsWork, HidesPenalty: s.showsWork, IsOwnList: s.ownList,
+		ShowsWork: s.showsWork, HidesPenalty: s.showsWork, IsOwnList: s.ownList, EnforcesMax: s.enforcesMax,
 		MayBeSameVersion: uploaded.MayBeSameDate,
 	}
 	history := gradeplan.History{Rows: uploaded.Rows{s.knownRow()}, WasWritten: s.wasFilled}
 	history.HadPoints = map[string]bool{"5": s.hadPoints}
-	choices := gradeplan.Choices{Verify: s.verify, Keep: s.keep, ZeroMissing: s.zeroMissing}
+	choices := gradeplan.Choices{Verify: s.verify, Keep: s.keep, ZeroMissing: s.zeroMissing, Scale: s.scale}
 	if s.accept {
 		choices.Accept = []string{"Ann Ash"}
 	}
 	if s.replace {
 		choices.Replace = []string{"Ann Ash"}
 	}
-	plan, err := gradeplan.Make(a, s.class(history.Rows), history, choices)
-	if err != nil {
-		t.Fatal(err)
+	if s.replaceAll {
+		choices.Replace = append(choices.Replace, gradeplan.WholeClass)
 	}
-	return plan
+	return gradeplan.Make(a, s.class(history.Rows), history, choices)
 }
 
 // run returns the plan in words.
@@ -102,8 +113,8 @@ func (s situation) ann() gradeplan.Student {
 		IsLocked: s.locked, IsStaff: s.testStudent, IsOutdated: s.outdated,
 	}
 	ann.Status = gradeplan.Status{
-		HasNothing: s.showsWork &&
-			!s.handedIn, IsHandedIn: s.handedIn, IsReopened: s.reopened, IsLate: s.lateOnPlatform,
+		HasNothing: s.showsWork && !s.handedIn, IsHandedIn: s.handedIn, MayHandIn: s.mayHandIn,
+		IsReopened: s.reopened, IsLate: s.lateOnPlatform,
 		NeedsGrade: s.cell == "Needs Grading", HasExtension: s.extension != "", HasChangedWork: s.changedWork,
 	}
 	ann.Grade = gradeOf(strings.TrimPrefix(s.cell, "Needs Grading"))
