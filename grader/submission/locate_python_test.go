@@ -217,7 +217,8 @@ func TestIntegrationLocatePythonFindsTwoFaults(t *testing.T) {
 // No edit restores the rule of a later stage.
 func TestIntegrationLocatePythonFixesTheSelectedStage(t *testing.T) {
 	tier.Integration(t)
-	source, _ := plant(t, readSubmission(t, "course/accepted/main.py"), "if offset >= hw:", "if ():")
+	const rejoin = "    if offset >= hw:\n        isr.add(replica)\n"
+	source, _ := plant(t, readSubmission(t, "course/accepted/main.py"), rejoin, "")
 	source, line := plant(t, source, "> lag_max", ">= lag_max")
 	edits := editsOf(locateAtLevel(t, runner.LevelAuto, "course", fileSubmission(t, "leader.py", source), "", func(g *Grader, r *result.Result) {
 		g.Whole, g.Suite = g.Suite, g.Suite.Only(func(c cases.Case) bool { return c.Stage == "3-shrink" })
