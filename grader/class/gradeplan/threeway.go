@@ -11,7 +11,7 @@ import (
 // score ("ours") and the platform's grade ("theirs") with their base: the grade that isrgrade last wrote, or last saw
 // while it agreed with the score. See [uploaded.Base].
 
-// A State says whether the final score, the platform's grade or both have changed since they last agreed.
+// A State records whether the final score, the platform's grade or both have changed since they last agreed.
 type State int
 
 // The states.
@@ -34,7 +34,7 @@ const (
 	replaceIt // accepting the grade is not offered, because that would lose a score that was never written
 )
 
-// A rule says whether a grade may be overwritten, and what to tell the user.
+// A rule records whether a grade may be overwritten, and what to tell the user.
 type rule struct {
 	isProtected bool // the grade is overwritten only if [Choices.Replace] names the student
 	remedy      remedy

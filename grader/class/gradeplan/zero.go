@@ -97,7 +97,7 @@ func (p *planner) whyNoZero(it *Item) NoZero {
 	return cmp.Or(it.noZero, p.noZeroForAll, refused)
 }
 
-// Undone says whether a grade is points that the instructor had set for a student without a submission, and has undone.
+// Undone records whether a grade is points that the instructor had set for a student without work, and has undone.
 type Undone int
 
 // The values of [Undone]. Nothing that isrgrade writes can empty such a grade.

@@ -25,7 +25,9 @@ func TestWhatFollowsWithoutASubmission(t *testing.T) {
 		given situation
 		want  facts
 	}{
-		"no zero is asked for":                   {situation{showsWork: true}, facts{needsAttention: true, canZero: true}},
+		"no zero is asked for": {
+			situation{showsWork: true}, facts{needsAttention: true, canZero: true},
+		},
 		"a sure zero":                            {situation{showsWork: true, zeroMissing: true}, facts{}},
 		"a zero from a sheet that shows no work": {situation{zeroMissing: true}, facts{needsAttention: true}},
 		"a zero that is refused": {

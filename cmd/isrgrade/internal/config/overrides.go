@@ -21,7 +21,7 @@ import (
 // The key "overrides" changed grades before release 3.0.0, and applies nothing now. This file makes sure that no entry
 // of it is dropped in silence.
 
-// A retiredKey says whether a file has a key that is accepted with any value.
+// A retiredKey records whether a file has a key that is accepted with any value.
 type retiredKey bool
 
 // UnmarshalYAML ignores the value.

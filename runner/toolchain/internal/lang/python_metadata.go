@@ -40,7 +40,8 @@ func readPythonProject(file string) (pythonProject, bool) {
 // file, and puts it on the program's path. It is in a folder apart, since a program may list its own.
 func withMetadata(l Language, w workspace.Dir, original string) (Language, error) {
 	const maxProjects = 16
-	manifests := fileinfo.FilesBelow(w.Src, fileinfo.Recursive, func(name string) bool { return name == PythonManifest })
+	isManifest := func(name string) bool { return name == PythonManifest }
+	manifests := fileinfo.FilesBelow(w.Src, fileinfo.Recursive, isManifest)
 	if folder, found := fileinfo.FindUpward(filepath.Dir(original), PythonManifest); found {
 		manifests = slices.Insert(manifests, 0, filepath.Join(folder, PythonManifest))
 	}
