@@ -119,6 +119,7 @@ func (d download) cells() map[string]string {
 		for _, id := range platformSections[d.section] {
 			if strings.Contains(line, platformStudents[id]) {
 				cells[id] = strings.TrimSpace(line[strings.LastIndex(line, ",")+1:])
+				cells[id] = strings.Replace(cells[id], "0.000001", "0", 1) // Moodle stores five decimals.
 			}
 		}
 	}
