@@ -187,7 +187,12 @@ func TestSampledAReadableFaultOfOutputCostsAtMostThePenaltyAndGainsNothing(t *te
 	for id, suite := range suitesOfAllExercises(t) {
 		suite = suite.WithOutputPenalty(new(penalty))
 		random := rand.New(rand.NewPCG(tier.SeedFrom(1), uint64(len(id))))
-		for round := range tier.Rounds(t, 1, 3*len(names)) {
+		rounds := tier.Rounds(t, 1, 3*len(names))
+		if id != "isr" {
+			// The exercises share the code that handles a mishap.
+			rounds = tier.Size(min(rounds, 2), rounds)
+		}
+		for round := range rounds {
 			name := names[(round+len(id))%len(names)]
 			mistakes := []reference.Mutation{{Entry: random.IntN(len(suite.exercise.Catalogue))}}[:round%2]
 			want := scoreByHand(suite, penalty, mishaps[name], mistakes...)

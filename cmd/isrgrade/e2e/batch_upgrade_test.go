@@ -5,6 +5,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -29,11 +30,11 @@ import (
 // points on any others. From release 1.2.0 on, graded also has the title and the override of remembered.txtar.
 // From 2.0.0 on, that override is in agreed.yaml, since fill compares the scores with their settings file.
 // log.txtar, sheets.txtar, accepted.txtar and varied.txtar say how the folders with decisions, with filled sheets
-// and with hidden variations were made, penalty.txtar those with faults of output, and exports.txtar,
-// edition.txtar, edition2.txtar, edition3.txtar and tracks.txtar the exports.
+// and with hidden variations were made, penalty.txtar those with faults of output, twenty.txtar the one with
+// 20 points, and exports.txtar, edition.txtar, edition2.txtar, edition3.txtar and tracks.txtar the exports.
 // Remove /tmp/course after writing an archive, because the folders remember that path and would read its files.
 func TestIntegrationFoldersOfEarlierReleasesKeepTheirScores(t *testing.T) {
-	tier.Integration(t)
+	tier.IntegrationAndEval(t)
 	tools := t.TempDir() // without compilers, whose versions batch would ask for
 	for _, name := range []string{"sh", "cat", "grep", "sed", "cksum"} {
 		path, err := exec.LookPath(name)
@@ -52,7 +53,7 @@ func TestIntegrationFoldersOfEarlierReleasesKeepTheirScores(t *testing.T) {
 				t.Fatal(err)
 			}
 			testscript.Run(t, testscript.Params{
-				Files:     upgradeScripts(t, i, len(releases)),
+				Files:     upgradeScripts(t, releases, i),
 				Condition: releaseCondition(releases, i),
 				Setup: func(env *testscript.Env) error {
 					env.Setenv("PATH", filepath.Dir(binary)+string(os.PathListSeparator)+tools)
@@ -76,20 +77,20 @@ func makeExecutable(dir string) error {
 	return nil
 }
 
-// upgradeScripts returns the scripts to run on the folders of one of the releases. The releases take turns at the slow
-// scripts that only continue to work with an opened folder. The first and the last release run them all.
-func upgradeScripts(t *testing.T, release, releases int) []string {
+// upgradeScripts returns the scripts to run on the folders of one of the releases. Every release gets open.txtar and
+// the scripts that name it in a condition, as one does whose format began with that release. The first and the last
+// release get all scripts, and in `make eval` so do the others.
+func upgradeScripts(t *testing.T, releases []earlierRelease, tested int) []string {
 	files, err := filepath.Glob("testdata/upgrade/scripts/*.txtar")
 	if err != nil || len(files) == 0 {
 		t.Fatalf("no scripts: %v", err)
 	}
-	if release == 0 || release == releases-1 {
+	if tested == 0 || tested == len(releases)-1 || tier.Large() || tier.Exhaustive() {
 		return files
 	}
-	inTurn := []string{"merge.txtar", "overrides.txtar", "decide.txtar"}
+	condition := regexp.MustCompile(`[\[!:]` + regexp.QuoteMeta(releases[tested].version) + `\]`)
 	return slices.DeleteFunc(files, func(file string) bool {
-		turn := slices.Index(inTurn, filepath.Base(file))
-		return turn >= 0 && !tier.Combines(release, releases, turn, len(inTurn))
+		return filepath.Base(file) != "open.txtar" && !condition.MatchString(textOf(t, ".", file))
 	})
 }
 

@@ -37,11 +37,12 @@ func wantTexts(t *testing.T, output string, texts ...string) {
 
 const enableExtra = "sed -i.old 's/# extra:/extra:/' grading.yaml"
 
+// The further tracks are left to `make eval`, since cases/tracks tests their generators.
 func TestIntegrationTheRecipeForCasesWorksInEveryExercise(t *testing.T) {
-	tier.Integration(t)
+	tier.IntegrationAndEval(t)
 	t.Parallel()
 	exercises := map[string]string{"--dialect course": "the exercise isr in the dialect course"}
-	for _, id := range tracks.IDs() {
+	for _, id := range tier.Size([]string{"isr"}, tracks.IDs()) {
 		exercises["--track "+id] = "the exercise " + id
 	}
 	for flag, exercise := range exercises {

@@ -223,6 +223,7 @@ func TestIntegrationLanguagesUnderWine(t *testing.T) {
 	t.Run("warm runs", func(t *testing.T) { checkWarmRuns(t, w) }) // before the parallel tests start their processes
 	t.Run("habits of other systems", func(t *testing.T) { checkPortability(t, w) })
 	t.Run("dormant Python", func(t *testing.T) {
+		t.Parallel()
 		w.write(t, "dormant.py", "import sys\nfor line in sys.stdin:\n    if 1 > 1:\n        open('C:/victim', 'w')\nprint('t=0 LEO=0 HW=0 ISR=1 WRITES=OK')\n")
 		w.isrgrade(t, oneCase+"--debug dormant.py", 1, "trying edits took")
 		if _, err := os.Stat(filepath.Join(w.prefix, "drive_c/victim")); err == nil {
