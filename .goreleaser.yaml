@@ -27,7 +27,8 @@ archives:
       - goos: windows
         formats: [zip]
     # The manual, and what its pages link to.
-    files: [LICENSE, README.md, docs/*.md, docs/*/*.md, docs/pictures/*, deploy/*, runner/README.md, submissions/README.md, cases/isr/dialects/course.yaml]
+    files: [LICENSE, README.md, CHANGELOG.md, docs/*.md, docs/*/*.md, docs/pictures/*, deploy/*, runner/README.md,
+      submissions/README.md, cases/isr/dialects/course.yaml]
 
 checksum:
   name_template: checksums.txt

@@ -11,9 +11,9 @@ import (
 	"isrgrade/runner/toolchain/versions"
 )
 
-// aboutOtherVersions are the pages that name other versions on purpose: those of a measurement, of earlier releases,
+// aboutOtherVersions are the pages that name other versions on purpose: those of a measurement,
 // and of the course's own grader.
-var aboutOtherVersions = []string{"performance.md", "upgrading.md", "course.md"}
+var aboutOtherVersions = []string{"performance.md", "course.md"}
 
 // spellings has patterns for the text before a version, apart from the name in the list.
 var spellings = map[string]string{
@@ -60,8 +60,8 @@ func checkVersions(t *testing.T, file, text string) {
 }
 
 func TestTheManualHasTheWholeList(t *testing.T) {
-	text, err := os.ReadFile("reference/exports.md")
+	text, err := os.ReadFile("reference/submissions.md")
 	if err != nil || !strings.Contains(strings.ReplaceAll(string(text), "\n", " "), versions.Text()) {
-		t.Errorf("exports.md lacks %q: %v", versions.Text(), err)
+		t.Errorf("submissions.md lacks %q: %v", versions.Text(), err)
 	}
 }

@@ -40,4 +40,4 @@ jobs:
           GH_TOKEN: ${{ github.token }}
         run: >-
           gh release create "$GITHUB_REF_NAME" dist/*.tar.gz dist/*.zip dist/checksums.txt
-          --repo "$GITHUB_REPOSITORY" --verify-tag --notes "To upgrade, follow docs/reference/upgrading.md in the archive."
+          --repo "$GITHUB_REPOSITORY" --verify-tag --notes "To upgrade, read CHANGELOG.md and docs/reference/upgrading.md in the archive."

@@ -45,7 +45,7 @@ func examTours(t *testing.T) []*tour {
 
 // The tour identifies states by their keys, and computes the edges from one state with each key. This
 // test replays its traces command by command and counts the transitions taken. The expected numbers
-// add up to those of docs/students/exam.md.
+// add up to those of docs/students/check.md.
 func TestIntegrationTheExamTakesEveryTransition(t *testing.T) {
 	tier.IntegrationAndEval(t)
 	want := map[string][2]int{

@@ -101,6 +101,7 @@ func TestIntegrationDocumentsShowATermWithAFolder(t *testing.T) {
 		"graded/students/ben.html": "agreed in office hours",
 		"graded/results.xml":       "<testsuites",
 		"class-filled.csv":         "dee,Dee Example,90",
+		"public/index.html":        "<html",
 	})
 
 	// The commands of the reference continue in the same folder. One program is enough for them.

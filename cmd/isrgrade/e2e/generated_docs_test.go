@@ -35,7 +35,7 @@ func checkGenerated(t *testing.T, name, text string) {
 
 func TestIntegrationDocumentsShowTheHelpOfEachCommand(t *testing.T) {
 	tier.Integration(t)
-	page := "# Commands\n\nThis is what `--help` prints for each command. `make golden` writes this page.\n"
+	page := ""
 	processors := regexp.MustCompile(`(--jobs NUMBER\n[^(-]*\(default:\s+)[1-9]\d*`)
 	var add func(path []string, commands []*cli.Command)
 	add = func(path []string, commands []*cli.Command) {
@@ -46,7 +46,29 @@ func TestIntegrationDocumentsShowTheHelpOfEachCommand(t *testing.T) {
 		}
 	}
 	add([]string{"isrgrade"}, rootcmd.New(&console.Console{}).VisibleCommands())
-	checkGenerated(t, "docs/reference/commands.md", page)
+	page, shared := cutSharedOptions(page)
+	const head = "# Commands\n\nThis is what `--help` prints for each command, except that the [shared options](#shared-options) " +
+		"are described once,\nat the end. `make golden` writes this page.\n"
+	checkGenerated(t, "docs/reference/commands.md", head+page+"\n## Shared options\n\n```text\n"+shared+"```\n")
+}
+
+// optionHelp matches the line that names an option, and the description below it.
+var optionHelp = regexp.MustCompile(`(?m)^(   (--\S+).*\n)(?: {9}.*\n)+`)
+
+// cutSharedOptions removes the descriptions that at least four commands of the page have, and returns them apart. An
+// option with several such descriptions loses only the first, so that its name stays unambiguous.
+func cutSharedOptions(page string) (rest, shared string) {
+	isShared := map[string]bool{}
+	for _, match := range optionHelp.FindAllStringSubmatch(page, -1) {
+		help, firstLine, name := match[0], match[1], match[2]
+		if isShared[name] || strings.Count(page, help) < 4 {
+			continue
+		}
+		isShared[name] = true
+		shared += help
+		page = strings.ReplaceAll(page, help, firstLine)
+	}
+	return page, shared
 }
 
 func TestDocumentsShowValidSettings(t *testing.T) {

@@ -27,7 +27,6 @@ func TestIntegrationEveryCommandOfTheOtherGuidesWorks(t *testing.T) {
 				"extra/random/seed-7-20.trace": "STATUS"}},
 		{"traces.md", nil, map[string]string{"my-pairs/index.md": "seed-7-01", "new-pairs/1.in": "STATUS"}},
 		{"course.md", nil, map[string]string{"tests/99-isrgrade/1.out": "writable=", "more-tests/1.in": "STATUS"}},
-		{"site.md", nil, map[string]string{"public/index.html": "<html"}},
 		{"formats.md", map[string]string{"leader.py": "print(1)\n"},
 			map[string]string{"results.xml": "<testsuites", "result.json": "isrgrade/1"}},
 	} {

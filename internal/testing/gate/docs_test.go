@@ -44,8 +44,8 @@ func TestTheTablesHaveTheRecordedCounts(t *testing.T) {
 	has(c["isr/lesson-output/precision"], c["isr/lesson-output/recall"])
 	says(" %v other forms", c["isr/forms/flagged"])
 	says("true for %v:", c["claims/midwork/first"])
-	for track, options := range map[string]string{"isr": ",scale=10", "failover": ",scale=2", "kafka": ",scale=10"} {
-		exam := c["exam/"+track+options]
+	for _, track := range []string{"isr", "failover", "kafka"} {
+		exam := c["exam/"+track]
 		has(track, exam.all, exam.good)
 	}
 	var languages []any
