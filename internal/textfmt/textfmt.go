@@ -15,6 +15,15 @@ func Plural[N int | int64](n N, singular, plural string) string {
 	return fmt.Sprintf("%d %s", n, plural)
 }
 
+// JoinAnd joins items as a sentence does: "a, b and c".
+func JoinAnd(items []string) string {
+	last := len(items) - 1
+	if last < 1 {
+		return strings.Join(items, "")
+	}
+	return strings.Join(items[:last], ", ") + " and " + items[last]
+}
+
 // FirstFew joins at most limit items with commas, and counts the others: "a, b and 3 more".
 func FirstFew(items []string, limit int) string {
 	if len(items) <= limit {

@@ -16,3 +16,13 @@ func TestOnlyWhatExceedsItsLimitIsShortened(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyTheLastItemOfAListFollowsAnd(t *testing.T) {
+	for want, items := range map[string][]string{
+		"": nil, "a": {"a"}, "a and b": {"a", "b"}, "a, b and c": {"a", "b", "c"},
+	} {
+		if got := JoinAnd(items); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}

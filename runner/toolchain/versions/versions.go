@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"isrgrade/internal/textfmt"
 )
 
 // Files holds the list, versions.txt, and the scripts install.sh and missing.sh, which must be in one folder.
@@ -43,8 +45,7 @@ func Text() string {
 	for _, release := range All() {
 		names = append(names, release.String())
 	}
-	last := len(names) - 1
-	return strings.Join(names[:last], ", ") + " and " + names[last]
+	return textfmt.JoinAnd(names)
 }
 
 // Listed returns the release of the list with the given name. It returns the zero value if there is none.

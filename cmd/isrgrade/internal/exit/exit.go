@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"strings"
 
 	"isrgrade/cases"
 	"isrgrade/cmd/isrgrade/internal/usage"
@@ -97,7 +96,7 @@ func ClassError(err error) error {
 func ClassVerdict(done class.Report) error {
 	summary, advice := done.Summary, "run the same command to retry"
 	if done.FailedIn != nil {
-		advice = "remove the cause, repeat the batch that wrote " + strings.Join(done.FailedIn, " and ") + ", and merge again"
+		advice = "remove the cause, repeat the batch that wrote " + textfmt.JoinAnd(done.FailedIn) + ", and merge again"
 	}
 	if failed := summary.Verdicts[result.JudgeError]; failed > 0 {
 		others := ""

@@ -12,6 +12,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/internal/lists"
+	"isrgrade/internal/textfmt"
 )
 
 // Changes says what an export has done to the files of its destination.
@@ -135,7 +136,8 @@ func (d Destination) CheckFree(files []File, update bool) error {
 		}
 	}
 	if existing != nil {
-		return usage.Errorf("%s has %s already; nothing was written. Remove or rename the existing files, or %s", d.Path, strings.Join(WithFolders(existing), " and "), advice)
+		const text = "%s has %s already; nothing was written. Remove or rename the existing files, or %s"
+		return usage.Errorf(text, d.Path, textfmt.JoinAnd(WithFolders(existing)), advice)
 	}
 	return nil
 }

@@ -6,7 +6,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 
 	"github.com/urfave/cli/v2"
 
@@ -98,7 +97,7 @@ func writeExport(
 	changed := slices.Concat(plan[export.Add], plan[export.Replace], plan[export.Remove], plan[export.RenameStarter])
 	if gitignore.IsRepository(d.Path) && d.IsTemplate() {
 		place = "the repository " + d.Path
-		next = "commit " + textfmt.Visible(strings.Join(namesToCommit(changed, files), " and "))
+		next = "commit " + textfmt.Visible(textfmt.JoinAnd(namesToCommit(changed, files)))
 	} else if d.IsTemplate() {
 		next = "make it the template repository"
 	}

@@ -2,8 +2,8 @@ package edits
 
 import (
 	"fmt"
-	"strings"
 
+	"isrgrade/internal/textfmt"
 	"isrgrade/reference"
 	"isrgrade/reference/isr"
 )
@@ -117,9 +117,9 @@ func (e moveEdit) describe() reference.Edit {
 	for _, site := range e.sites {
 		names = append(names, correctAssignments[site].target.String())
 	}
-	targets, pronoun := names[0], "it"
-	if last := len(names) - 1; last > 0 {
-		targets, pronoun = strings.Join(names[:last], ", ")+" and "+names[last], "them"
+	targets, pronoun := textfmt.JoinAnd(names), "it"
+	if len(names) > 1 {
+		pronoun = "them"
 	}
 	d := reference.Edit{
 		Rule:   assignmentSites[e.sites[0]].rule,
