@@ -162,6 +162,9 @@ func readOverride(entry yamlfile.Value, total result.Total) (o writtenOverride, 
 	if !isPercent {
 		o.Adjustment = o.Of(total)
 	}
+	if o.Points != nil && *o.Points > o.OutOf.Max() {
+		o.flags = append(o.flags, "--bonus")
+	}
 	isEmpty := o.Override == decision.Override{}
 	o.Key = entry.Key
 	return o, !isEmpty && (o.Points == nil || o.Deduct == nil)
