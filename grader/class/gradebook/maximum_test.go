@@ -26,6 +26,8 @@ func TestAMaximumThatTheSheetStatesCounts(t *testing.T) {
 		{"one assignment, with moved columns", "Max Points,SID,Total Score,Name\n10.0,ann,,Ann\n", "Total Score"},
 		{"a course, with moved columns", "SID,Lab - Max Points,Lab,Quiz - Max Points\nann,10.0,,100.0\n", "Lab"},
 		{"an own list", "id,Lab,Max points\nann,,10\n", "Lab"},
+		{"an own list with a row for it", "id,Lab\nMax points,10\nann,\n", "Lab"},
+		{"that row comes last", "id,name,Lab\nann,Ann,\nPoints possible:,,10\n", "Lab"},
 	} {
 		_, err := sheetOf(t, test.sheet).fillAlone(ann, Options{Column: test.column})
 		if !strings.Contains(fmt.Sprint(err), "at most 10 points") {

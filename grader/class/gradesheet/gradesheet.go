@@ -223,9 +223,12 @@ func (l *List) IsIDColumn(at int) bool {
 	return slices.ContainsFunc(l.columns.keys, func(key keyColumn) bool { return key.index == at })
 }
 
-// HasID reports whether a row has an id.
+// HasID reports whether a row has an id. The title of the row with the maximum points is none.
 func (l *List) HasID(row table.Row) bool {
-	return slices.ContainsFunc(l.columns.keys, func(key keyColumn) bool { return normalizeKey(row.Text(key.index)) != "" })
+	return slices.ContainsFunc(l.columns.keys, func(key keyColumn) bool {
+		text := row.Text(key.index)
+		return normalizeKey(text) != "" && !isTitleOfMaximum(text)
+	})
 }
 
 // normalizeKey returns an id, login or email address in the form in which keys are compared.

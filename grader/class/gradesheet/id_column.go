@@ -166,8 +166,8 @@ func (l *List) LinesWithoutID() (lines []int) {
 	c := l.columns
 	for _, row := range l.Rows {
 		name := row.Text(c.name) + row.Text(c.firstName) + row.Text(c.lastName)
-		// Canvas has "Points Possible" in the column of the names.
-		if name != "" && !l.HasID(row) && !l.IsCanvas() && !l.isStaff(row) {
+		// Canvas has "Points Possible", in the user's language, in the column of the names.
+		if name != "" && !l.HasID(row) && !l.IsCanvas() && !l.isStaff(row) && !isTitleOfMaximum(name) {
 			lines = append(lines, row.Line)
 		}
 	}

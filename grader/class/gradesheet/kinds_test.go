@@ -78,6 +78,9 @@ func TestWhichRowsAreSkippedAndWhichOfThemAreNamed(t *testing.T) {
 		"ID,Name\n,Ada\nID,Name\n2,Ben":             "[2]",
 		"ID,Name,Room\n,,total\n2,Ben,a":            "[]",
 		"ID,Name,Role\n,Ada,Teacher\n2,Ben,Student": "[]",
+		"ID,Name,Lab\nMax points,,20\n2,Ben,":       "[]",
+		"ID,Name,Lab\n,Max. Points:,20\n2,Ben,":     "[]",
+		"ID,Name,Lab\nmax,,20":                      "[]",
 		"Student,ID\nPoints Possible,\nBen Birch,2": "[]",
 	} {
 		l := read(t, text+"\n")

@@ -48,3 +48,13 @@ func isTitleOfSums(text string) bool {
 	}
 	return slices.Contains(titles, NormalizeTitle(strings.TrimSuffix(text, ":")))
 }
+
+// isTitleOfMaximum reports whether a cell names the row in which an instructor's own list has the maximum points. The
+// word "Max" alone does not, because it is also a name.
+func isTitleOfMaximum(text string) bool {
+	return maximumPattern().MatchString(NormalizeTitle(text))
+}
+
+var maximumPattern = sync.OnceValue(func() *regexp.Regexp {
+	return regexp.MustCompile(`^(?:maximum|max(?:\.|imum)? (?:points|score|grade|marks?)|points possible|out of):?$`)
+})
