@@ -58,6 +58,8 @@ type Status struct {
 	IsLate     bool
 	// HasChangedWork is set if the platform knows that its work is not the version that was graded.
 	HasChangedWork bool
+	// HasEarlierGrade is set if the newest attempt has no grade, and the gradebook still has that of an earlier one.
+	HasEarlierGrade bool
 
 	HasExtension  bool
 	HasOwnDueDate bool

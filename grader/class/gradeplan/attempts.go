@@ -27,6 +27,15 @@ func (it *Item) hasScoreInEarlierAttempt() bool {
 	return it.scoreIs(uploaded.Base{*earlier}) || len(it.Results) == 0 && it.Status.IsReopened && earlier.IsZero()
 }
 
+// keepsEarlierGrade reports whether a student without a score is left with the grade of an earlier attempt, as after a
+// new attempt that has only text.
+func (it *Item) keepsEarlierGrade() bool {
+	if len(it.Results) > 0 || it.Write != nil {
+		return false
+	}
+	return it.Status.HasEarlierGrade || it.gradeOfEarlierAttempt() != nil
+}
+
 // isArrivalUnknown reports whether a grade was written into a reopened attempt, and the platform may still show that
 // attempt: with its version written in another way, or with work that was handed in since.
 func (p *planner) isArrivalUnknown(it *Item) bool {

@@ -27,6 +27,8 @@ type Remedies struct {
 	PlatformMayBeRight, CanReplace bool
 	// IsChanged is set if the grade was set on the platform, and IsConflict if also the score was never written.
 	IsChanged, IsConflict bool
+	// IsLeftOver is set if the student has no submission, and still has the grade that isrgrade wrote for one.
+	IsLeftOver bool
 	// WasAccepted is set if the user has accepted this grade before, when the student had another final score.
 	// PlatformMayBeRight is then set too, even if IsConflict is.
 	WasAccepted     bool
@@ -98,6 +100,8 @@ func (p *planner) classify(it *Item, agrees bool) Outcome {
 		return Reopened
 	case len(it.Results) == 0 && it.Status.IsReopened:
 		d.Reason, d.PlatformMayBeRight = EmptyAttempt, true
+	case it.keepsEarlierGrade():
+		d.Reason, d.PlatformMayBeRight = EarlierGradeCounts, true
 	case p.hasZeroOfLostSubmission(it):
 		d.Reason, d.PlatformMayBeRight = SubmissionGone, true
 	case d.LacksZero:
@@ -126,6 +130,9 @@ func (p *planner) advise(it *Item) {
 		rule.reason = NotArrived
 	}
 	d.Reason = cmp.Or(it.Obstacle, rule.reason)
+	if it.Obstacle == NoSubmission && base.WroteLast(it.Grade) {
+		d.Reason, d.IsLeftOver = LeftOver, true
+	}
 	switch {
 	case rule.remedy == replaceIt && canReplace:
 		d.IsConflict, d.CanReplace = true, true

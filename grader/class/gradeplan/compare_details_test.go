@@ -164,3 +164,32 @@ func TestWhenMoodleMayAddItsOwnLatePenalty(t *testing.T) {
 		})
 	}
 }
+
+func TestAZeroReplacesTheGradeOfAnEarlierAttempt(t *testing.T) {
+	given := situation{absent: true, earlierGrade: true, zeroMissing: true}
+	if differences := given.run(t).Differences; given.written(t) != "0" || differences != nil {
+		t.Errorf("wrote %q, and lists %+v", given.written(t), differences)
+	}
+}
+
+func TestWhenAGradeIsSaidToBeLeftOverFromASubmission(t *testing.T) {
+	for _, test := range []struct {
+		name  string
+		given situation
+		want  bool
+	}{
+		{"the student has removed the work", situation{absent: true, cell: "80", base: []string{"80"}}, true},
+		{"somebody has typed another grade", situation{absent: true, cell: "95", base: []string{"80"}}, false},
+		{"a typed grade was to be replaced", situation{absent: true, cell: "95", base: []string{"80", "95"}}, false},
+		{"a typed grade once agreed", situation{absent: true, cell: "80", base: []string{"external 80"}}, false},
+		{"no grade was ever written", situation{absent: true, cell: "80"}, false},
+		{"the work is there, with a new score", situation{cell: "70", base: []string{"70"}, verify: true}, false},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			d := first(test.given.run(t))
+			if got := strings.Contains(d.Why, "isrgrade wrote that grade"); got != test.want || d.IsLeftOver != got {
+				t.Errorf("got %+v", d)
+			}
+		})
+	}
+}

@@ -128,6 +128,15 @@ func TestWhatFillAndVerifyOfferForASubmission(t *testing.T) {
 			situation{absent: true, cell: "Needs Grading", typedText: true, gone: true}, "",
 		},
 		{
+			"a new attempt has only text, and the gradebook the old grade",
+			situation{absent: true, handedIn: true, typedText: true, earlierGrade: true}, "accept",
+		},
+		{
+			"the same in a worksheet, which hides that grade",
+			situation{absent: true, handedIn: true, typedText: true, wasReopened: true, base: []string{"80"}}, "accept",
+		},
+		{"a new attempt has a program", situation{handedIn: true, earlierGrade: true}, "fill"},
+		{
 			"points, and a submission that was not downloaded",
 			situation{noPath: true, pointsSet: true, handedIn: true}, "decide",
 		},

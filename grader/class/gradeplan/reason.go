@@ -25,18 +25,20 @@ const (
 
 	// The others only explain a [Difference].
 
-	NotWritten        // the score has yet to be written
-	NotArrived        // it was written, and the platform still has the old grade
-	UndoneTwice       // it was written twice, and the platform still has the old grade
-	ArrivalUnknown    // it was written into a reopened attempt, which shows no grade
-	ExternalGrade     // isrgrade has never written a grade for the student
-	ChangedOnPlatform // the grade has changed since the score was written
-	Conflict          // so has the score
-	MayBeOverridden   // the grade is the score, but it is locked, and another one may count
-	EmptyAttempt      // the attempt is reopened, and no earlier one was graded
-	SubmissionGone    // the grade is a zero that isrgrade wrote, but a submission was graded once
-	ZeroNotArrived    // a zero was written, and the grade is still empty
-	PointsUndone      // the grade is points that the instructor had set, and has undone
+	NotWritten         // the score has yet to be written
+	NotArrived         // it was written, and the platform still has the old grade
+	UndoneTwice        // it was written twice, and the platform still has the old grade
+	ArrivalUnknown     // it was written into a reopened attempt, which shows no grade
+	ExternalGrade      // isrgrade has never written a grade for the student
+	ChangedOnPlatform  // the grade has changed since the score was written
+	Conflict           // so has the score
+	MayBeOverridden    // the grade is the score, but it is locked, and another one may count
+	EmptyAttempt       // the attempt is reopened, and no earlier one was graded
+	EarlierGradeCounts // the newest attempt has no program, and the gradebook keeps the grade of an earlier one
+	LeftOver           // isrgrade wrote the grade for a submission that is no longer there
+	SubmissionGone     // the grade is a zero that isrgrade wrote, but a submission was graded once
+	ZeroNotArrived     // a zero was written, and the grade is still empty
+	PointsUndone       // the grade is points that the instructor had set, and has undone
 )
 
 // awaitsGrading reports whether the submission must be graded again before it has a score.

@@ -31,6 +31,7 @@ type situation struct {
 	cell, modified, extension                     string
 	handedIn, locked, lateOnPlatform, testStudent bool
 	reopened                                      bool // A new attempt was opened on Friday.
+	earlierGrade                                  bool // The gradebook has the grade of an earlier attempt.
 	outdated, changedWork                         bool
 	mayHandIn, enforcesMax                        bool
 	max                                           result.Points // If set, it replaces the maximum of 100.
@@ -114,7 +115,7 @@ func (s situation) ann() gradeplan.Student {
 	}
 	ann.Status = gradeplan.Status{
 		HasNothing: s.showsWork && !s.handedIn, IsHandedIn: s.handedIn, MayHandIn: s.mayHandIn,
-		IsReopened: s.reopened, IsLate: s.lateOnPlatform,
+		IsReopened: s.reopened, IsLate: s.lateOnPlatform, HasEarlierGrade: s.earlierGrade,
 		NeedsGrade: s.cell == "Needs Grading", HasExtension: s.extension != "", HasChangedWork: s.changedWork,
 	}
 	ann.Grade = gradeOf(strings.TrimPrefix(s.cell, "Needs Grading"))

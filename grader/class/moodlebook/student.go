@@ -100,12 +100,13 @@ func (s *student) forPlan(a moodle.Assignment) gradeplan.Student {
 		Ref: uploaded.Row{Student: s.person.Student}, ShownID: s.person.Keys[0],
 		Version: version, Grade: grade, IsLocked: s.isLocked(),
 		Status: gradeplan.Status{
-			HasNothing:     !s.Work.HasWork(),
-			IsHandedIn:     s.Work.HasWork(),
-			HasChangedWork: version != s.person.Graded && (s.person.Graded != "" || len(s.Work.Files()) > 0),
-			HasExtension:   s.Extension.After(time.Now()),
-			HasOwnDueDate:  s.whyNoZero != "",
-			MayHandIn:      s.whyNoZero != "",
+			HasNothing:      !s.Work.HasWork(),
+			IsHandedIn:      s.Work.HasWork(),
+			HasChangedWork:  version != s.person.Graded && (s.person.Graded != "" || len(s.Work.Files()) > 0),
+			HasEarlierGrade: grade.Points == nil && s.Newest.Attempt > 0 && s.inGradebook() != nil,
+			HasExtension:    s.Extension.After(time.Now()),
+			HasOwnDueDate:   s.whyNoZero != "",
+			MayHandIn:       s.whyNoZero != "",
 		},
 	}
 }

@@ -51,6 +51,8 @@ func (t Terms) explain(reason gradeplan.Reason, it gradeplan.Item, shown Shown) 
 		return fmt.Sprintf(text, t.Platform)
 	case gradeplan.MayBeOverridden:
 		return "the grade is locked or overridden in " + t.Platform + "'s gradebook, which may show another one"
+	case gradeplan.LeftOver:
+		return noSubmission + ", but isrgrade wrote that grade when there was one; to remove it, " + t.emptyTheCell()
 	case gradeplan.PointsUndone:
 		const undone = noSubmission + ", and the points that you had set are undone; "
 		return undone + t.howToRemovePoints(it.Difference.LacksZero)
@@ -73,6 +75,8 @@ func fixedSentence(reason gradeplan.Reason) string {
 		gradeplan.ChangedOnPlatform: "it was changed on the platform",
 		gradeplan.EmptyAttempt: "the attempt is reopened and empty; to count an earlier attempt, give its score " +
 			"with decide --points",
+		gradeplan.EarlierGradeCounts: "the newest attempt has no program to grade, so the gradebook keeps the grade " +
+			"of an earlier attempt; to give another, use decide --points",
 		gradeplan.SubmissionGone: "a submission was graded, but the last download lacks it; " + uploaded.DownloadAgain,
 		gradeplan.ZeroNotArrived: noSubmission + ", and the 0 that was written did not arrive",
 	}[reason]

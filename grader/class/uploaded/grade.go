@@ -104,6 +104,9 @@ func (b Base) MayReplace(cell Grade) bool {
 	return slices.ContainsFunc(b, func(known Grade) bool { return !known.IsExternal && cell.keeps(known) })
 }
 
+// WroteLast reports whether the cell has the grade that "grades fill" last wrote.
+func (b Base) WroteLast(cell Grade) bool { return len(b) > 0 && b[:1].MayReplace(cell) }
+
 // HasWritten reports whether the base has any grade that "grades fill" wrote.
 func (b Base) HasWritten() bool {
 	return slices.ContainsFunc(b, func(known Grade) bool { return known.Points != nil && !known.IsExternal })

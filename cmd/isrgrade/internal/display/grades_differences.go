@@ -202,7 +202,7 @@ func (l differenceList) writeChoice(differences []planreport.Difference) {
 		isManual := l.isMoodle && d.AgreeingScore != nil
 		if d.PlatformMayBeRight && !isManual {
 			toAccept = append(toAccept, d.Key)
-			hasGrade = hasGrade || d.IsChanged || d.Score == "" && d.Grade != ""
+			hasGrade = hasGrade || d.IsChanged || d.Score == "" && d.Grade != "" && !d.IsLeftOver
 		}
 		if d.CanReplace && !d.IsConflict {
 			toReplace = append(toReplace, d.Key)
