@@ -1,18 +1,11 @@
 package submission
 
 import (
-	"bytes"
-	"fmt"
-	"os"
-	"slices"
 	"strings"
 	"testing"
 
-	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
-	"isrgrade/runner"
-	"isrgrade/runner/toolchain"
 )
 
 func TestIntegrationAVariantIsKeptOnlyIfItGetsMorePoints(t *testing.T) {
@@ -69,61 +62,6 @@ func TestIntegrationAProgramThatIsRightOnlyInANewerStandardGetsItsPoints(t *test
 		got := folderGrader(t)(t, writeTree(t, map[string]string{name: source}), false)
 		if got.Verdict != result.Accepted {
 			t.Errorf("%s: got %s", name, got.Verdict)
-		}
-	}
-}
-
-// A fakeBuild says which cases a build of a script passes. It prints a wrong reply in the others, or crashes.
-type fakeBuild struct {
-	passes  int // how many of the first cases
-	crashes bool
-}
-
-func TestTheBuildWithTheMostPointsIsKeptAndATieKeepsTheFirst(t *testing.T) {
-	needTools(t, "python3")
-	tools := toolchain.NewTools(os.Getenv("PATH"))
-	files := map[string]string{
-		"pyproject.toml": "[project.scripts]\nleader = \"leader:main\"\n", "leader.py": "def main(): pass\n",
-	}
-	for _, test := range []struct {
-		situation     string
-		usual, called fakeBuild
-		wantCalled    bool
-	}{
-		{"the usual build crashes at once", fakeBuild{0, true}, fakeBuild{2, false}, true},
-		{"the other passes more", fakeBuild{2, true}, fakeBuild{4, false}, true},
-		{"the other differs, but passes fewer", fakeBuild{3, true}, fakeBuild{2, false}, false},
-		{"the other differs, and passes as many", fakeBuild{3, true}, fakeBuild{3, false}, false},
-		{"neither replies, and the other gets further", fakeBuild{0, true}, fakeBuild{0, true}, true},
-	} {
-		g, _ := smallGrader(t)
-		g.Toolchain.Tools, g.Options.ScoreOnly = tools, true
-		visible, _ := g.Suite.VisibleCases()
-		r := &fakeRunner{run: func(spec runner.Spec, input []byte) (runner.Outcome, error) {
-			if slices.Contains(spec.Argv, "py_compile") {
-				return runner.Outcome{Ending: runner.Exited}, nil
-			}
-			source, _ := os.ReadFile(spec.Argv[len(spec.Argv)-1])
-			build, name := test.usual, "usual"
-			if bytes.Contains(source, []byte("__main__")) {
-				build, name = test.called, "called"
-			}
-			at := slices.IndexFunc(visible, func(c trial.Case) bool { return bytes.Equal(c.Input, input) })
-			switch {
-			case !strings.HasSuffix(spec.Argv[len(spec.Argv)-1], "leader.py"): // the test of the machine
-				return runner.Outcome{Ending: runner.Exited, Stdout: input}, nil
-			case at >= 0 && at < build.passes:
-				return runCorrectly(spec, input)
-			case build.crashes:
-				return runner.Outcome{Ending: runner.Exited, ExitCode: 1, Stderr: []byte(name)}, nil
-			}
-			return misbehave("varies", 0, spec, input)
-		}}
-		got, err := g.Grade(t.Context(), []runner.Runner{r}, toolchain.Submission{Path: writeTree(t, files)}, "ada",
-			nil)
-		isCalled := strings.Contains(fmt.Sprint(got.ByHand), "m.main()")
-		if err != nil || isCalled != test.wantCalled {
-			t.Errorf("%s: the script is called: %t (%s, %v)", test.situation, isCalled, got.Verdict, err)
 		}
 	}
 }

@@ -1,10 +1,12 @@
 package gradebook
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
 	"isrgrade/grader/class/assessment"
+	"isrgrade/grader/class/decision"
 )
 
 const (
@@ -81,5 +83,66 @@ func TestAWorkbookCannotBeVerified(t *testing.T) {
 	_, err := sheet.verifyAlone(resultsOfRows(0b011), Options{Column: "Lab"})
 	if err == nil || !strings.Contains(err.Error(), useCSV) {
 		t.Errorf("got the error %v", err)
+	}
+}
+
+func TestWhichColumnIsChosen(t *testing.T) {
+	const canvas = "Student,ID,%s\nPoints Possible,,100,100\nAnn,5,,\n"
+	const own = "id,%s\n5,,\n"
+	for _, test := range []struct {
+		name, sheet, columns, flag string
+		last                       decision.SheetFlags
+		want, refusal              string // the column, or else a part of the error
+	}{
+		{name: "only one is for points", sheet: canvas, columns: "Room,Lab (1)", want: "Lab (1)"},
+		{name: "two are", sheet: canvas, columns: "Exam (2),Lab (1)", refusal: "several columns"},
+		{name: "the exact title", sheet: own, columns: "lab,Lab", flag: " Lab ", want: "Lab"},
+		{name: "the title in another case", sheet: canvas, columns: "Lab (1),LAB", flag: "Lab", want: "LAB"},
+		{name: "the exact name", sheet: canvas, columns: "lab (2),Lab (1)", flag: "Lab", want: "Lab (1)"},
+		{name: "the name in another case", sheet: canvas, columns: "Exam (2),Lab (1)", flag: "lab", want: "Lab (1)"},
+		{name: "two have that name", sheet: canvas, columns: "Lab (2),Lab (1)", flag: "Lab", refusal: "name one of"},
+		{name: "two have that title", sheet: own, columns: "Lab,Lab", flag: "Lab", refusal: "only one such column"},
+		{name: "a column of ids", sheet: canvas, columns: "Room,Lab (1)", flag: "ID", refusal: "no column for points"},
+		{
+			name: "the remembered id comes before the name", sheet: canvas, columns: "Lab (2),Leader (1)",
+			last: decision.SheetFlags{Column: "Lab (1)"}, want: "Leader (1)",
+		},
+		{
+			name: "the remembered name, without an id", sheet: canvas, columns: "Exam (2),Lab (1)",
+			last: decision.SheetFlags{Column: "Lab"}, want: "Lab (1)",
+		},
+		{
+			name: "the remembered column is gone, and one is left", sheet: canvas, columns: "Room,Exam (2)",
+			last: decision.SheetFlags{Column: "Lab (1)"}, want: "Exam (2)",
+		},
+		{
+			name: "it is gone, and two are left", sheet: canvas, columns: "Quiz (3),Exam (2)",
+			last: decision.SheetFlags{Column: "Lab (1)"}, refusal: "name one with --column",
+		},
+		{
+			name: "an own list's column is not looked for in a download", sheet: canvas, columns: "Exam (2),Lab (1)",
+			last: decision.SheetFlags{PlainColumn: "Lab"}, refusal: "name one with --column",
+		},
+		{
+			name: "a download's column is not looked for in an own list", sheet: own, columns: "Room,Lab",
+			last: decision.SheetFlags{Column: "Lab (1)"}, want: "score",
+		},
+		{
+			name: "an own list has the remembered column", sheet: own, columns: "score,Lab",
+			last: decision.SheetFlags{PlainColumn: "Lab"}, want: "Lab",
+		},
+		{name: "an own list has a column of scores", sheet: own, columns: "Room,Score", want: "Score"},
+		{name: "it lacks the named column", sheet: own, columns: "Room,Score", flag: "Lab", want: "Lab"},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			sheet := sheetOf(t, fmt.Sprintf(test.sheet, test.columns))
+			got, err := sheet.fillAlone(resultsOfRows(0b001), Options{Column: test.flag, Last: test.last})
+			if got.Column != test.want || (err == nil) != (test.refusal == "") {
+				t.Fatalf("got the column %q and the error %v; want %q", got.Column, err, test.want)
+			}
+			if err != nil && !strings.Contains(err.Error(), test.refusal) {
+				t.Errorf("the error is %v; want %q in it", err, test.refusal)
+			}
+		})
 	}
 }

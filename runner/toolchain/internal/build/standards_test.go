@@ -85,6 +85,40 @@ func TestWhichStandardsAreTriedAndWhoseErrorIsReported(t *testing.T) {
 	}
 }
 
+func TestWhatAProjectStatesIsTriedFirstAndThenAllElse(t *testing.T) {
+	const unknown = "gcc: error: unrecognized command-line option\n"
+	for _, test := range []struct {
+		name, standard string
+		hasFeature     bool
+		replies        byFlags
+		tried          string
+	}{
+		{"the stated standard builds", "newer", false, nil, "newer"},
+		{"it does not", "newer", false, byFlags{"newer": errorA, "usual": errorA}, "newer usual newest"},
+		{"the stated feature builds", "", true, nil, "modules1"},
+		{"it is unknown", "", true, byFlags{"modules1": unknown, "modules2": unknown}, "modules1 modules2 usual"},
+	} {
+		r, c := inventedRecipe(), replies(test.replies)
+		r.Language.Standards.Stated = test.standard
+		r.Language.Standards.Features[0].IsStated = test.hasFeature
+		_, err := c.builder().compileLeniently(t.Context(), copyWith(t, nil), r, nil, new(Result))
+		if tried := strings.Join(c.tried, " "); tried != test.tried || err != nil {
+			t.Errorf("%s: tried %q (%v), want %q", test.name, tried, err, test.tried)
+		}
+	}
+}
+
+func TestAFileWithACapitalCGetsNoLenientBuild(t *testing.T) {
+	for name, want := range map[string]string{"a.c": accepted, "a.C": errorA} {
+		r, c := inventedRecipe(), replies(byFlags{"usual": errorA, "newer": errorA, "newest": errorA})
+		r.Sources = []string{name}
+		_, err := c.builder().compileLeniently(t.Context(), copyWith(t, nil), r, nil, new(Result))
+		if outputOf(err) != want {
+			t.Errorf("%s: got %q after %q, want %q", name, outputOf(err), c.tried, want)
+		}
+	}
+}
+
 func TestTheErrorOfAStandardThatTheCompilerLacksIsNotReported(t *testing.T) {
 	w := copyWith(t, map[string]string{"cc": "#!/bin/sh\n[ \"$1\" != usual ]\n"})
 	tools := map[string]installed.Tool{"cc": {Path: filepath.Join(w.Src, "cc")}}
