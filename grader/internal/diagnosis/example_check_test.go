@@ -120,26 +120,36 @@ func TestASecondBranchThatHasAnEffectIsNotCalledMissing(t *testing.T) {
 	}
 }
 
-// On its shortest trace, follower-leo-never-back shows only once a follower has left, which hw-over-all-replicas masks.
+// On its shortest trace, follower-leo-never-back shows only once a follower has left, which each further fault masks.
 func TestAnEditThatHidesANamedMistakeBehindAnotherIsRecognized(t *testing.T) {
 	t.Parallel()
-	made := []string{"hw-over-all-replicas", "hw-decreases"}
-	claim := checkedClaim(t, programOf(rulesWith(made...)), result.Claim{ID: "hw-decreases"}, "HW",
-		"t=0 APPEND 4; t=10 FETCH 6 offset 4; t=20 FETCH 6 offset 2; t=30 STATUS")
-	var r result.Result
-	r.Mistakes, r.NextStage = []result.Claim{claim, {ID: "hw-over-all-replicas"}}, "6-high-watermark"
-	bringsMistake := func(edited ...string) bool {
-		return slices.ContainsFunc(theExercise().OtherMistakes(r), func(m MistakeExample) bool {
-			output := func(ids []string) []byte {
-				return []byte(strings.Join(programOf(rulesWith(ids...))(m.Trace), "\n") + "\n")
+	for _, test := range []struct {
+		further, nextStage string
+		named              []result.Claim
+	}{
+		{"hw-over-all-replicas", "6-high-watermark", []result.Claim{{ID: "hw-over-all-replicas"}}},
+		{"never-shrinks", "3-shrink", nil},
+	} {
+		t.Run(test.further, func(t *testing.T) {
+			made := []string{test.further, "hw-decreases"}
+			claim := checkedClaim(t, programOf(rulesWith(made...)), result.Claim{ID: "hw-decreases"}, "HW",
+				"t=0 APPEND 4; t=10 FETCH 6 offset 4; t=20 FETCH 6 offset 2; t=30 STATUS")
+			var r result.Result
+			r.Mistakes, r.NextStage = append([]result.Claim{claim}, test.named...), test.nextStage
+			bringsMistake := func(edited ...string) bool {
+				return slices.ContainsFunc(theExercise().OtherMistakes(r), func(m MistakeExample) bool {
+					output := func(ids []string) []byte {
+						return []byte(strings.Join(programOf(rulesWith(ids...))(m.Trace), "\n") + "\n")
+					}
+					return m.ShowsIn(output(edited)) && m.IsNewIn(output(edited), output(made))
+				})
 			}
-			return m.ShowsIn(output(edited)) && m.IsNewIn(output(edited), output(made))
+			if !bringsMistake(append(made, "follower-leo-never-back")...) {
+				t.Error("keeping a follower's largest offset passes for a fix")
+			}
+			if bringsMistake(test.further) {
+				t.Error("the right fix is rejected")
+			}
 		})
-	}
-	if !bringsMistake(append(made, "follower-leo-never-back")...) {
-		t.Error("keeping a follower's largest offset passes for a fix")
-	}
-	if bringsMistake("hw-over-all-replicas") {
-		t.Error("the right fix is rejected")
 	}
 }

@@ -68,8 +68,7 @@ func (x *Exercise) NeighborOf(id string, r result.Result) (example MistakeExampl
 // tracesBeside returns further traces for a mistake that would make the example of a named one pass, and so is likely
 // to be taken for a fix. The program's faults may mask it on its shortest trace. The named ones do not on these, and
 // there are several because of the others. The program can read them, so they must not depend on a hidden case.
-func (x *Exercise) tracesBeside(r result.Result, entry int, shortest *cases.Trace) (traces []*cases.Trace) {
-	const maxTraces = 4
+func (x *Exercise) tracesBeside(r result.Result, entry int, shortest *cases.Trace) []*cases.Trace {
 	engine, mistake := x.Engine(), mistakesearch.Mutation{Entry: entry}
 	var named mistakesearch.Hypothesis
 	isTempting := false
@@ -87,9 +86,26 @@ func (x *Exercise) tracesBeside(r result.Result, entry int, shortest *cases.Trac
 	if !isTempting || r.FailedHiddenCase() {
 		return nil
 	}
-	isolation := engine.Isolate(mistakesearch.Hypothesis{mistake}, named.With(mistake), named)
+	traces := x.unmaskedTraces(entry, named, shortest)
+	// The first failed stage is the likeliest place of a fault without a name, so some traces do without its rule.
+	for missing, other := range engine.Entries {
+		if other.Unwritten != "" && other.Unwritten == r.NextStage && engine.Allows(named.With(mistake), missing) {
+			others := named.With(mistakesearch.Mutation{Entry: missing})
+			return append(traces, x.unmaskedTraces(entry, others, shortest)...)
+		}
+	}
+	return traces
+}
+
+// unmaskedTraces returns a few short traces that show a mistake, and none of the others.
+func (x *Exercise) unmaskedTraces(entry int, others mistakesearch.Hypothesis, shortest *cases.Trace) []*cases.Trace {
+	const maxTraces = 4
+	mistake := mistakesearch.Mutation{Entry: entry}
+	isolation := x.Engine().Isolate(mistakesearch.Hypothesis{mistake}, others.With(mistake), others)
+	var traces []*cases.Trace
 	for trace := range isolation.Search(nil, []*cases.Trace{shortest}, true /* thorough */) {
-		if traces = append(traces, reduce.ShrinkWhile(x.exercise, trace, isolation.Holds)); len(traces) == maxTraces {
+		traces = append(traces, reduce.ShrinkWhile(x.exercise, trace, isolation.Holds))
+		if len(traces) == maxTraces {
 			break
 		}
 	}
