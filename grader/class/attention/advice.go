@@ -8,7 +8,7 @@ import (
 )
 
 // Lines returns the concern's entries as a report prints them. Entries with the same advice stand together, and the
-// advice follows them once, as an entry without an id.
+// advice follows them once, as an entry without an id. A last such entry says who is held.
 func (c Concern) Lines() []AttentionEntry {
 	var lines []AttentionEntry
 	for _, group := range groupBy(c.Entries, func(e AttentionEntry) string { return e.Advice }) {
@@ -23,6 +23,9 @@ func (c Concern) Lines() []AttentionEntry {
 		}
 		shared := fmt.Sprintf("for these %d: %s", len(group), group[0].Advice)
 		lines = append(lines, AttentionEntry{Text: shared, NotDismissible: true})
+	}
+	if text := c.heldText(); text != "" {
+		lines = append(lines, AttentionEntry{Text: text, NotDismissible: true})
 	}
 	return lines
 }
@@ -61,6 +64,7 @@ func (a Attention) ByStudent() Attention {
 			main.HidesWork = main.HidesWork || e.HidesWork
 			main.IsOneOfSeveral = main.IsOneOfSeveral || e.IsOneOfSeveral
 			main.WithoutHidden = cmp.Or(main.WithoutHidden, e.WithoutHidden)
+			main.WhyHeld = cmp.Or(main.WhyHeld, e.WhyHeld)
 			main.Also += wording.JoinWith(": ", "also", concern.Title, e.Reason) + "\n"
 			main.NotDismissible = main.NotDismissible && e.NotDismissible
 			main.Offer = cmp.Or(main.Offer, e.Offer)

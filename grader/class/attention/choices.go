@@ -77,11 +77,7 @@ func (c Concern) Choices(out string) (all []Choice) {
 		all = append(all, Choice{"or, to deduct for example " + examplePenalty + " of all points:", command.String()})
 	}
 	if absent := c.idsWhere(func(e AttentionEntry) bool { return e.CanZero }); absent != nil {
-		command := "fill"
-		if c.Entries[0].IsFromMoodle {
-			command = "send"
-		}
-		text := "or add --zero-missing to grades " + command + ", to give 0 to " + strings.Join(absent, ", ")
+		text := "or add --zero-missing to " + c.gradesCommand() + ", to give 0 to " + strings.Join(absent, ", ")
 		all = append(all, Choice{Text: text + "; an empty grade may be left out of the course total"})
 	}
 	if decided := c.idsWhere(func(e AttentionEntry) bool { return e.CanUndo && !e.HidesWork }); decided != nil {
@@ -92,6 +88,14 @@ func (c Concern) Choices(out string) (all []Choice) {
 		all = append(all, hiddenCaseChoices(c.Entries[at].WithoutHidden, c.Entries[at].ConfigFile)...)
 	}
 	return all
+}
+
+// gradesCommand names the command that writes the grades of the concern's class.
+func (c Concern) gradesCommand() string {
+	if c.Entries[0].IsFromMoodle {
+		return "grades send"
+	}
+	return "grades fill"
 }
 
 // countChoices says how to make each of a student's submissions count. One command for all of them would choose none.

@@ -2,6 +2,7 @@ package attention
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -53,6 +54,24 @@ func Holds(class Index) map[string]Hold {
 		}
 	}
 	return all
+}
+
+// heldText says which of the concern's students are held, and what follows from that. It is "" if none is.
+func (c Concern) heldText() string {
+	held := c.idsWhere(func(e AttentionEntry) bool { return e.WhyHeld != "" })
+	if len(held) == 0 {
+		return ""
+	}
+	subject, object := "the score of "+held[0]+" is", "it"
+	switch {
+	case len(held) == 1:
+	case len(held) == len(c.Entries):
+		subject, object = fmt.Sprintf("these %d scores are", len(held)), "them"
+	default:
+		subject, object = "the scores of "+strings.Join(held, ", ")+" are", "them"
+	}
+	const text = "%s held: %s does not write %s until you have settled this"
+	return fmt.Sprintf(text, subject, c.gradesCommand(), object)
 }
 
 // The functions below are the values of [topic.holds].

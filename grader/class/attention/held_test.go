@@ -76,3 +76,30 @@ func TestOnlyWorkOnThePlatformAwaitsADownload(t *testing.T) {
 		}
 	}
 }
+
+func TestTheListSaysWhoIsHeldAndWhatThatMeans(t *testing.T) {
+	ada, ben := AttentionEntry{ID: "ada", WhyHeld: "new files"}, AttentionEntry{ID: "ben", WhyHeld: "new files"}
+	cy := AttentionEntry{ID: "cy"}
+	inMoodle := AttentionEntry{ID: "ada", WhyHeld: "new files", IsFromMoodle: true}
+	list := func(entries ...AttentionEntry) Attention { return Attention{{Entries: entries}} }
+	for _, test := range []struct {
+		name string
+		list Attention
+		want string
+	}{
+		{"nobody", list(cy), ""},
+		{"one of two", list(cy, ada), "the score of ada is held: grades fill does not write it"},
+		{"all", list(ada, ben), "these 2 scores are held: grades fill does not write them"},
+		{"two of three", list(ada, ben, cy), "the scores of ada, ben are held: grades fill does not write them"},
+		{"in Moodle", list(inMoodle), "the score of ada is held: grades send does not write it"},
+		{"by a later entry", append(list(AttentionEntry{ID: "ada"}), list(ada)...), "the score of ada is held"},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			lines := test.list.ByStudent()[0].Lines()
+			got := lines[len(lines)-1].Text
+			if !strings.HasPrefix(got, test.want) || (got == "") != (test.want == "") {
+				t.Errorf("the last line is %q; want %q", got, test.want)
+			}
+		})
+	}
+}

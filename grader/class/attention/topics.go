@@ -57,7 +57,7 @@ func allTopics() []topic {
 		{kind: badCases,
 			title: "problems with the cases"},
 		{kind: outdated, ask: askOutdated, holds: isForOtherFiles,
-			title: "decisions that are older than the submission, its score or its status; they still apply"},
+			title: "decisions that are older than the submission, its score or its status"},
 		{kind: "pending-program", ask: askPendingProgram, holds: always, needsBatch: true,
 			title: "choices of a program that wait for the next batch"},
 	}
