@@ -4,6 +4,7 @@ import (
 	"html/template"
 	"net/url"
 	"slices"
+	"strings"
 
 	"isrgrade/cases/play"
 	"isrgrade/grader/internal/findings"
@@ -12,38 +13,61 @@ import (
 	"isrgrade/reference"
 )
 
-// playgroundURL returns the address that opens a finding's example in the site's playground, or "". A case has none,
-// since it may be hidden. Neither has a dialect, since the playground reads only the handout's format.
+// playgroundURL returns the address that opens a finding's example in the site's playground, or "". A hidden case has
+// none, even if the page shows it. Neither has a dialect, since the playground reads only the handout's format.
+// The result is no plain string, because the template would replace one that has the scheme "file".
 func playgroundURL(site string, r result.Result, finding findings.Finding, tracks *Dialects) template.URL {
 	e := finding.Example
-	if e.Trace == nil || !isSafeURL(site) || wording.UsesOtherDialect(r) {
+	if e.Case != nil && e.Case.Hidden || !isSafeURL(site) || wording.UsesOtherDialect(r) {
 		return ""
 	}
 	track := tracks.of(r)
 	if track == nil {
 		return ""
 	}
-	run := play.Link{Input: e.InputText(), Printed: e.Trace.Actual, Mistakes: mistakeNames(r, finding.ID)}
+	trace, err := track.Parse("example", []byte(e.InputText()))
+	if err != nil {
+		return "" // A result does not keep the input of a long case.
+	}
+	page := site + "/play.html"
+	right := slices.Concat(trace.RepliesOf(trace.Model.NewSimulator())...)
+	printed, isKnown := printedLines(e, right)
+	if !isKnown {
+		return template.URL(play.Address(page, track.ID, e.InputText()))
+	}
+	run := play.Link{Input: e.InputText(), Printed: printed, Mistakes: mistakeNames(r, finding.ID)}
 	if faulty := faultyLine(e); faulty >= 0 {
-		headerLines := len(e.Input) - e.Trace.Commands
+		headerLines := len(e.Input) - len(trace.Steps)
 		run.Step = faulty - headerLines + 1
 	}
-	run.OmitsExtraLines = omitsExtraLines(r, e)
+	// The diagnosis removes extra lines from the output on its own traces, so that they do not hide other faults.
+	showsExtraLine := e.Kind == result.DifferenceExtra || len(printed) > len(right)
+	run.OmitsExtraLines = e.Trace != nil && !showsExtraLine && findings.PrintsExtraLines(r)
 	if e.Line > 0 {
 		run.Expected, run.Actual = e.Expected, e.Actual
 	}
 	if e.Verdict() != result.WrongAnswer {
 		run.Verdict = wording.VerdictText(e.Verdict())
 	}
-	// The template would replace a plain string that has the scheme "file".
-	return template.URL(run.Address(site+"/play.html", track))
+	return template.URL(run.Address(page, track))
 }
 
-// omitsExtraLines reports whether the program prints lines that are no replies, and an example shows none. The
-// diagnosis removes such lines, so that they do not hide other faults.
-func omitsExtraLines(r result.Result, e *findings.Example) bool {
-	showsOne := e.Kind == result.DifferenceExtra || len(e.Trace.Actual) > len(e.Trace.Expected)
-	return !showsOne && findings.PrintsExtraLines(r)
+// printedLines returns the program's output in an example, with at most one line more than the right output. It
+// reports false if the result does not have it, as after a run that was stopped.
+func printedLines(e *findings.Example, right []string) (printed []string, isKnown bool) {
+	if e.Trace != nil {
+		return e.Trace.Actual, true
+	}
+	if e.Case.Verdict == result.RunTimeError && e.Case.Line == 0 { // No line differs.
+		return right, true
+	}
+	diff := e.Case.Evidence.Diff
+	for _, line := range diff {
+		if strings.HasPrefix(line, " ") || strings.HasPrefix(line, "+") {
+			printed = append(printed, line[1:])
+		}
+	}
+	return printed[:min(len(printed), len(right)+1)], len(diff) > 0
 }
 
 // mistakeNames returns the mistakes that the report names, each with its variant. The one with the given id is first.
