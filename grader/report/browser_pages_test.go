@@ -71,8 +71,17 @@ func printHasWhatIsOpen(t *testing.T, b browsertest.Tab) {
 	if browsertest.Value[bool](t, b, unfolded) {
 		t.Error("closed details are printed")
 	}
+	if got := browsertest.Value[string](t, b, `getComputedStyle(document.body).color`); got != "rgb(28, 33, 39)" {
+		t.Errorf("with a dark theme, the text is printed in %s", got)
+	}
 	b.Capture(t, "student-print")
-	b.Open(t, indexPage(t, syntheticClass(3)))
+	const paperWidth = 718 // A4 without its margins
+	openAtWidth(t, b, indexPage(t, syntheticClass(3)), paperWidth)
+	const isTable = `[...document.querySelectorAll("#submissions tbody tr")].every((row) => [...row.cells].every(
+		(cell, i) => cell.offsetLeft === document.querySelector("#submissions thead tr").cells[i].offsetLeft))`
+	if !browsertest.Value[bool](t, b, isTable) {
+		t.Error("on paper, the cells are not below their headings")
+	}
 	const showsFilter = `document.getElementById("found").checkVisibility()`
 	if browsertest.Value[bool](t, b, showsFilter) {
 		t.Error("an empty search is printed")
@@ -152,13 +161,22 @@ func checkSorted(t *testing.T, texts []string, sign float64) {
 func searchNarrowsTheTable(t *testing.T, b browsertest.Tab) {
 	class := syntheticClass(60)
 	class[41].Name = "Zoë Zimmermann"
+	class[7] = attention.Summary{ID: "mia", Name: "Mia", PointsSet: true, Override: "examined orally by Zoë Zimmermann"}
 	b.Open(t, indexPage(t, class))
+	const found = `document.getElementById("found").textContent`
+	if got := browsertest.Value[string](t, b, found); got != "59 submissions, and 1 score without a submission" {
+		t.Errorf("at first the page says %q", got)
+	}
 	b.Do(t, chromedp.SendKeys(chromedp.CSS("#search"), "zimmer ZOË"))
 	if got := column(t, b, 0); len(got) != 1 || got[0] != "Zoë Zimmermann" {
 		t.Errorf("found %v", got)
 	}
-	if got := browsertest.Value[string](t, b, `document.getElementById("found").textContent`); got != "1 of 60 submissions" {
+	if got := browsertest.Value[string](t, b, found); got != "1 of 59 submissions" {
 		t.Errorf("the page says %q", got)
+	}
+	b.Do(t, chromedp.SendKeys(chromedp.CSS("#search"), " orally"))
+	if got := column(t, b, 0); len(got) != 1 || got[0] != "Mia" {
+		t.Errorf("the words of a note find %v", got)
 	}
 	b.CheckQuiet(t)
 }

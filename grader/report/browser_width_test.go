@@ -283,6 +283,7 @@ func pictureOpensAtTheWrongReply(t *testing.T, b browsertest.Tab) {
 		await rest();
 		return true;
 	})()`
+	const traceScrolls = `[...document.querySelectorAll(".trace")].some((box) => box.scrollHeight > box.clientHeight)`
 	const scrollBack = `(document.querySelector(".timeline").scrollLeft = 0, document.querySelector(".timeline").scrollLeft)`
 	for _, width := range []int64{400, 1200} {
 		for name, address := range pages {
@@ -290,6 +291,9 @@ func pictureOpensAtTheWrongReply(t *testing.T, b browsertest.Tab) {
 			browsertest.Value[bool](t, b, settled)
 			if got := browsertest.Value[string](t, b, outOfView); got != "" {
 				t.Errorf("%s at %d px: these are out of view:\n%s", name, width, got)
+			}
+			if browsertest.Value[bool](t, b, traceScrolls) {
+				t.Errorf("%s at %d px: the box of the input hides some commands", name, width)
 			}
 			b.Capture(t, fmt.Sprintf("picture-%s-%d", name, width))
 			if got := browsertest.Value[float64](t, b, scrollBack); got != 0 {

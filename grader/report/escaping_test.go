@@ -61,7 +61,7 @@ var formats = map[string]struct {
 		"html head meta title style script body header main section div h1 h2 h3 p span strong code table colgroup col thead tbody tr th td details summary bdi svg g rect path text a label input noscript",
 		"lang charset http-equiv content name class aria-hidden aria-label role scope tabindex open width height "+
 			"viewbox preserveaspectratio x y dx dy rx d transform text-anchor href title id type for placeholder "+
-			"autocomplete data-number data-rows data-label hidden colspan")},
+			"autocomplete data-number data-rows data-absent-rows data-absent data-words data-label hidden colspan")},
 }
 
 // escapedInTAP matches an escaped # or backslash in TAP 14.

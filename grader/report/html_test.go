@@ -109,8 +109,8 @@ func TestStudentPageHasWhatTheClassTableLeavesOut(t *testing.T) {
 		{Name: "second", Verdict: result.Accepted, CPUMS: 12, PeakRSSKB: 1024},
 		{Name: "third", Verdict: result.Accepted, CPUMS: 700, PeakRSSKB: 9216, Hidden: true},
 	}
-	all := [2]string{"742 ms", "9.0 MiB"}
-	public := [2]string{"42 ms, without the hidden cases", "2.0 MiB, without the hidden cases"}
+	all := [2]string{"742 ms", "≥ 9.0 MiB"}
+	public := [2]string{"42 ms, without the hidden cases", "≥ 2.0 MiB, without the hidden cases"}
 	for show, used := range map[result.Show][2]string{result.ShowFull: all, result.ShowActual: all, result.ShowHint: public, result.ShowNone: public} {
 		text := htmlOf(t, result.Conceal(r, show))
 		for name, value := range map[string]string{

@@ -62,7 +62,7 @@ func TestIndexListsRosterMismatches(t *testing.T) {
 		}
 	}
 	index.Roster = &students.RosterGaps{}
-	if strings.Contains(page(), "without a submission") {
+	if _, body, _ := strings.Cut(page(), "<body"); strings.Contains(body, "without a submission") {
 		t.Error("the page mentions the roster although it has no gaps")
 	}
 }

@@ -22,6 +22,7 @@ type Assessment struct {
 	FinalScore   *result.Points // the score after the instructor's decision; nil if none applies
 	DecisionNote string         // the note of that decision, or else a short description of it
 	Deduction    string         // a deduction and its note, for the student's page; "" without one
+	Deducted     result.Points  // the size of that deduction, which may exceed the measured score
 	PointsSet    bool           // whether the decision sets the score directly, whatever was measured
 	Reviewed     bool           // whether the instructor has checked the submission and its measured score
 }

@@ -61,10 +61,10 @@ func TestADecisionSettlesOnlyWhatTheInstructorSaw(t *testing.T) {
 		{"A later doubt is listed although another was accepted.",
 			given(doubt(result.DoubtUnused, "b.txt", ""), accept("ada"), doubt(result.DoubtUnused, "c.txt", "")), want("which file counts | c.txt")},
 		{"New files bring back the settled entries, and the decision is listed.",
-			given(crashes, accept("ada"), newFiles), want("older than the submission | Ada (ada): accepted", "under 30% | Ada")},
-		{"A new measured score does the same.", given(flaky, accept("ada"), newScore), want("older than the submission | 60 instead of 80", "depends on chance | Ada")},
+			given(crashes, accept("ada"), newFiles), want("are older | Ada (ada): accepted", "under 30% | Ada")},
+		{"A new measured score does the same.", given(flaky, accept("ada"), newScore), want("are older | 60 instead of 80", "depends on chance | Ada")},
 		{"Work that turns out to be late is listed, but its zero stays settled.",
-			given(crashes, accept("ada"), late, nowLate), want("older than the submission | late", "late work | Ada")},
+			given(crashes, accept("ada"), late, nowLate), want("are older | late", "late work | Ada")},
 		{"Accepting does not settle a failure of the grader.", given(graderFails, accept("ada")), want("the grader failed | Ada | stays")},
 		{"Accepting does not settle a missing result.", given(ungraded, accept("ben")), want("without a current result | Ben | stays")},
 	})

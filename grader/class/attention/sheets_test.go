@@ -78,7 +78,7 @@ func TestWhatAGradeSheetAddsToTheList(t *testing.T) {
 		{"Drafts and lateness come from the sheet.", given(status(decision.Status{Draft: true, Late: "1 hour late"})), want("drafts | Ada", "late work | 1 hour late")},
 		{"The sheet's status replaces that of the roster.", given(draft, late, status(decision.Status{})), nil},
 		{"A status that is newer than a decision lists the student again.",
-			given(accept("ada"), status(decision.Status{Draft: true})), want("older than the submission | draft", "drafts | Ada")},
+			given(accept("ada"), status(decision.Status{Draft: true})), want("are older | draft", "drafts | Ada")},
 		{"The list uses the name in the sheet.", given(crashes, row("ada", "Lovelace, Ada", nil)),
 			want("under 30% | Lovelace, Ada (ada)")},
 		{"A student whom both the roster and the sheet show as missing is listed once.", given(benMissing, benInSheet), want("of the sheet without a submission | ben")},

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"isrgrade/grader/class/attention"
+	"isrgrade/grader/internal/webpage"
 )
 
 // outlier is a submission that uses far more time or memory than others in its language.
@@ -61,4 +62,33 @@ func byLanguage(class []attention.Summary) map[string][]int {
 func outerFence(sorted []int64) int64 {
 	low, high := sorted[len(sorted)/4], sorted[len(sorted)*3/4]
 	return high + 3*(high-low)
+}
+
+// minExtraCPUMS is how many milliseconds above the median a submission's CPU time must be to count as an
+// outlier. The margin is needed because even a fast program's total varies by tens of milliseconds
+// between runs.
+const minExtraCPUMS = 250
+
+// minExtraKiB is the counterpart of minExtraCPUMS for peak memory. A smaller difference may come from sampling.
+const minExtraKiB = webpage.SampledKiB
+
+func memoryText(kib int64) string {
+	if peak := webpage.PeakMemory(kib); peak != "" {
+		return peak + " MiB"
+	}
+	return "unknown"
+}
+
+func outlierViews(
+	class []attention.Summary, people []person, minExtra int64,
+	use func(attention.Summary) int64, unit func(int64) string,
+) []outlierView {
+	var views []outlierView
+	for _, o := range outliers(class, use) {
+		if o.Used-o.Median < minExtra {
+			continue
+		}
+		views = append(views, outlierView{people[o.Index], class[o.Index].Language, unit(o.Used), unit(o.Median)})
+	}
+	return views
 }

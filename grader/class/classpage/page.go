@@ -45,8 +45,9 @@ type indexView struct {
 	webpage.Frame
 	Exercise         string // the track's id; "" for an empty class
 	Edition          int
-	Count            int    // the number of submissions
-	Scored           int    // those that have a score, and count in Median and Bins
+	Count            int    // the number of rows, with those of students who have points but no submission
+	Absent           int    // the number of those students
+	Scored           int    // the rows that have a score, and count in Median and Bins
 	Hidden           string // see [wording.HiddenCount]
 	Confinement      string // the sandbox levels that were used
 	Median, MaxScore result.Points
@@ -132,9 +133,11 @@ type rowView struct {
 	Score    string // "" if there is none
 	Adjusted string // a remark below the score; see adjustment and markHeld
 	IsLate   bool
+	IsAbsent bool
 	Cells    []stageCell
 	Mistakes []tag
 	Note     string
+	Words    string // see addSearchWords
 
 	// LostToOutput is what faults of output cost. The cells have the points without those faults.
 	LostToOutput result.Points
@@ -156,6 +159,7 @@ func newIndexView(frame webpage.Frame, index attention.Index) indexView {
 	scored := lists.Filter(class, attention.Summary.HasScore)
 	view := indexView{
 		Frame: frame, Count: len(class), Scored: len(scored), MinSampleSize: minSampleSize,
+		Absent:   len(lists.Filter(class, attention.Summary.IsAbsent)),
 		Verdicts: countViews(byVerdict(class), people),
 		Topics:   topicViews(class, index, people),
 		Clusters: countViews(unexplainedClusters(class), people),
@@ -164,7 +168,7 @@ func newIndexView(frame webpage.Frame, index attention.Index) indexView {
 		CPU: outlierViews(class, people, minExtraCPUMS, func(s attention.Summary) int64 { return s.CPUMS },
 			func(ms int64) string { return strconv.FormatInt(ms, 10) + " ms" }),
 		Memory: outlierViews(class, people, minExtraKiB, func(s attention.Summary) int64 { return s.PeakRSSKB },
-			func(kib int64) string { return webpage.Megabytes(kib) + " MiB" }),
+			memoryText),
 	}
 	if len(class) > 0 { // all submissions of a class are graded on the same track
 		view.Exercise, view.Edition = class[0].Track, index.Edition
@@ -184,6 +188,7 @@ func newIndexView(frame webpage.Frame, index attention.Index) indexView {
 	view.Confinement = strings.Join(confinements(class), ", ")
 	rows := rowViews(class, people, view.Stages)
 	markHeld(rows, index)
+	addSearchWords(rows, class, index, list)
 	byName := downloadname.IDOrder()
 	slices.SortStableFunc(rows, func(a, b rowView) int { return byName(a.Name, b.Name) })
 	first := min(len(rows), chunkRows)
@@ -286,32 +291,13 @@ func pick(people []person, chosen []int) []person {
 	return picked
 }
 
-// minExtraCPUMS is how many milliseconds above the median a submission's CPU time must be to count as an
-// outlier. The margin is needed because even a fast program's total varies by tens of milliseconds
-// between runs.
-const minExtraCPUMS = 250
-
-// minExtraKiB is the counterpart of minExtraCPUMS for peak memory. It is 0, because memory needs no margin for noise.
-const minExtraKiB = 0
-
-func outlierViews(class []attention.Summary, people []person, minExtra int64, use func(attention.Summary) int64, unit func(int64) string) []outlierView {
-	var views []outlierView
-	for _, o := range outliers(class, use) {
-		if o.Used-o.Median < minExtra {
-			continue
-		}
-		views = append(views, outlierView{people[o.Index], class[o.Index].Language, unit(o.Used), unit(o.Median)})
-	}
-	return views
-}
-
 func rowViews(class []attention.Summary, people []person, stages []attention.StageScore) []rowView {
 	rows := make([]rowView, len(class))
 	for i, submission := range class {
 		rows[i] = rowView{
 			person: people[i], Verdict: verdictText(submission), Adjusted: adjustment(submission), IsLate: submission.Late != "", Passed: submission.Verdict == result.Accepted,
 			Cells: stageCells(submission, stages), Note: submission.Note,
-			Mistakes: faultIDs(submission), LostToOutput: submission.LostToOutput,
+			Mistakes: faultIDs(submission), LostToOutput: submission.LostToOutput, IsAbsent: submission.IsAbsent(),
 		}
 		if submission.HasScore() {
 			rows[i].Score = submission.Score.String()

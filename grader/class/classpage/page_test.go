@@ -165,7 +165,7 @@ func TestAFailureOfTheGraderIsNoZeroOnTheClassPage(t *testing.T) {
 	failed := attention.Summary{ID: "ben", Verdict: result.JudgeError, MaxScore: 10000, Stages: stages(0)}
 	page := indexText(t, attention.Index{Summaries: []attention.Summary{right, failed}})
 	for _, want := range []string{
-		"<strong>100</strong> <span>of 100 points, the median of 1</span>",
+		"<strong>100</strong> <span>of 100 points, the median of 1 score</span>",
 		`<td class="points"></td><td data-label="1-log"></td>`,
 		" 0–9: 0;", "none: 0;",
 	} {
@@ -176,5 +176,47 @@ func TestAFailureOfTheGraderIsNoZeroOnTheClassPage(t *testing.T) {
 	page = indexText(t, attention.Index{Summaries: []attention.Summary{failed}})
 	if !strings.Contains(page, "no scores") {
 		t.Error("a class without scores has a median")
+	}
+}
+
+func TestPointsWithoutASubmissionAreAScoreButNoSubmission(t *testing.T) {
+	page := indexText(t, attention.Index{Summaries: []attention.Summary{
+		{ID: "ada", Program: "a.py", Score: 2000, MaxScore: 2000},
+		{ID: "mia", PointsSet: true, Score: 1000, MaxScore: 2000},
+	}})
+	for _, want := range []string{"the median of 2 scores<", `data-rows="2" data-absent-rows="1"`, "<tr data-absent"} {
+		if strings.Count(page, want) != 1 {
+			t.Errorf("the page does not have %q once", want)
+		}
+	}
+}
+
+func TestARowHasThePagesWordsAboutItsStudent(t *testing.T) {
+	fault := attention.ClaimedMistake{ID: "shrink-at-limit", Title: "removes a follower"}
+	page := indexText(t, attention.Index{
+		Topic: func(string, string) string { return "Shrinking" },
+		Summaries: []attention.Summary{
+			{ID: "ada", Program: "a.py", Score: 90, MaxScore: 100, Faults: []attention.ClaimedMistake{fault}},
+			{ID: "ben", Program: "b.py", Score: 90, MaxScore: 100, Override: "oral exam"},
+			{ID: "cy", Program: "c.py", Score: 90, MaxScore: 100, Crashes: "SIGSEGV"},
+		},
+	})
+	for id, words := range map[string]string{
+		"ada": "removes a follower Shrinking", "ben": "oral exam", "cy": "programs that crash in most cases SIGSEGV",
+	} {
+		if !strings.Contains(page, fmt.Sprintf(`data-words="%s"><th scope="row" title="%s"`, words, id)) {
+			t.Errorf("the row of %s lacks the words %q", id, words)
+		}
+	}
+}
+
+func TestASampleOfMemoryMakesNoOutlier(t *testing.T) {
+	for largest, want := range map[int64]bool{1800: false, 90_000: true} {
+		class := slices.Repeat([]attention.Summary{{Language: "C", PeakRSSKB: 32}}, 8)
+		class[0].PeakRSSKB = largest
+		page := indexText(t, attention.Index{Summaries: class})
+		if got := strings.Contains(page, "Peak memory"); got != want || strings.Contains(page, "0.0 MiB") {
+			t.Errorf("%d KiB among samples of 32 KiB is an outlier: %t; or the median is given as 0", largest, got)
+		}
 	}
 }

@@ -57,10 +57,7 @@ func byTopic(class []attention.Summary, topicOf func(id, stage string) string) (
 	groups, faults := groupsByKey{}, map[string]groupsByKey{}
 	for i, submission := range class {
 		for _, fault := range faultsOf(submission) {
-			topic := "All faults"
-			if topicOf != nil {
-				topic = cmp.Or(topicOf(cmp.Or(fault.ID, fault.Rule), fault.Stage), "Output, crashes and other faults")
-			}
+			topic := topicTitle(fault, topicOf)
 			if faults[topic] == nil {
 				faults[topic] = groupsByKey{}
 			}
@@ -71,6 +68,14 @@ func byTopic(class []attention.Summary, topicOf func(id, stage string) string) (
 		}
 	}
 	return byFrequency(groups), faults
+}
+
+// topicTitle returns the heading under which the page lists a fault. For topicOf, see [attention.Index.Topic].
+func topicTitle(fault attention.ClaimedMistake, topicOf func(id, stage string) string) string {
+	if topicOf == nil {
+		return "All faults"
+	}
+	return cmp.Or(topicOf(cmp.Or(fault.ID, fault.Rule), fault.Stage), "Output, crashes and other faults")
 }
 
 // byUnfinishedStage groups the unfinished programs by the first stage that each lacks.

@@ -100,6 +100,7 @@ func (a Adjustment) Apply(r assessment.Assessment, total result.Total) assessmen
 	r.DecisionNote = cmp.Or(a.Note, a.String())
 	if a.Deduct != nil && !a.RemovesDeduction() {
 		r.Deduction = wording.JoinWith(": ", a.Describe(), a.Note)
+		r.Deducted = *a.Deduct
 	}
 	if a.Program != "" {
 		r.Doubts = nil // these warnings concern the choice of program, which the instructor has settled

@@ -204,6 +204,7 @@ func PageOptionsOf(a assessment.Assessment) report.PageOptions {
 	return report.PageOptions{
 		Title: a.DisplayName(), Facts: []report.Fact{{Name: "Submission", Value: a.ID}, {Name: "Late", Value: a.Late}},
 		Commit: a.Commit, FinalScore: a.FinalScore, DecisionNote: a.DecisionNote, Deduction: a.Deduction,
+		Deducted: a.Deducted,
 	}
 }
 

@@ -10,7 +10,6 @@ import (
 	"fmt"
 	"html/template"
 	"io"
-	"strconv"
 
 	"isrgrade/grader/result"
 )
@@ -75,9 +74,21 @@ func Percent(score, maxScore result.Points) int64 {
 	return int64(score) * 100 / int64(maxScore)
 }
 
-// Megabytes formats KiB as MiB with one decimal.
-func Megabytes(kib int64) string {
-	const kibPerMiB = 1024
-	tenths := (kib*10 + kibPerMiB/2) / kibPerMiB
-	return strconv.FormatInt(tenths/10, 10) + "." + strconv.FormatInt(tenths%10, 10)
+const kibPerMiB = 1024
+
+// SampledKiB is the peak memory below which a figure may only be the largest of a few samples. The kernel's own figure
+// for a program includes the memory of the process that started it, so the runner cannot use it for a small program.
+const SampledKiB = 16 * kibPerMiB
+
+// PeakMemory formats a peak as MiB with one decimal. It marks a figure that may be a sample as a lower bound. Below
+// 1 MiB it returns "", because the run was too short for a sample, or the program was still being loaded.
+func PeakMemory(kib int64) string {
+	if kib < kibPerMiB {
+		return ""
+	}
+	prefix, tenths := "", (kib*10+kibPerMiB/2)/kibPerMiB
+	if kib < SampledKiB {
+		prefix, tenths = "≥ ", kib*10/kibPerMiB
+	}
+	return fmt.Sprintf("%s%d.%d", prefix, tenths/10, tenths%10)
 }

@@ -151,10 +151,11 @@ func (b Tab) Prefer(t *testing.T, scheme string) {
 	b.Emulate(t, emulation.SetEmulatedMediaParams{Features: []*emulation.MediaFeature{{Name: "prefers-color-scheme", Value: scheme}}})
 }
 
-// Print switches to the print style.
+// Print switches to the print style, as for a user who has a dark theme.
 func (b Tab) Print(t *testing.T) {
 	t.Helper()
-	b.Emulate(t, emulation.SetEmulatedMediaParams{Media: "print"})
+	dark := []*emulation.MediaFeature{{Name: "prefers-color-scheme", Value: "dark"}}
+	b.Emulate(t, emulation.SetEmulatedMediaParams{Media: "print", Features: dark})
 }
 
 // Emulate sets the emulated CSS media.

@@ -12,6 +12,7 @@ document.addEventListener("DOMContentLoaded", () => {
   const headings = [...table.tHead.rows[0].cells];
   const collator = new Intl.Collator("en", { numeric: true });
   const total = Number(table.dataset.rows);
+  const absent = Number(table.dataset.absentRows); // the rows of students who have points, but no submission
   const missing = document.getElementById("missing"); // the list of missing students; null if there are none
 
   const unparsed = [...document.querySelectorAll("noscript.rows")];
@@ -19,7 +20,7 @@ document.addEventListener("DOMContentLoaded", () => {
   let order = null; // the indices of all rows in sorted order; null before the first sort
   let view = null; // the rows to show, by number; null for all in the order of the page
   let drawn = rows.length; // how many of them are in the table
-  let searchTexts = null; // the text of each row, computed at the first search
+  let searchTexts = null; // the texts of each row, computed at the first search
 
   function parseRows(wanted) {
     while (rows.length < wanted && unparsed.length > 0) {
@@ -37,8 +38,16 @@ document.addEventListener("DOMContentLoaded", () => {
     body.append(...next);
     drawn = end;
     more.hidden = drawn >= size;
-    const count = total === 1 ? "1 submission" : `${total} submissions`;
-    found.textContent = (size === total ? count : `${size} of ${count}`) + missingText();
+    found.textContent = countText(size) + missingText();
+  }
+
+  // countText says what the rows that match the search are. The argument is their number.
+  function countText(size) {
+    const plural = (count, noun) => `${count} ${noun}${count === 1 ? "" : "s"}`;
+    const absentShown = size === total ? absent : view.filter((index) => "absent" in rows[index].dataset).length;
+    const part = size === total ? "" : `${size - absentShown} of `;
+    const others = absentShown ? `, and ${plural(absentShown, "score")} without a submission` : "";
+    return part + plural(total - absent, "submission") + others;
   }
 
   function missingText() {
@@ -61,6 +70,14 @@ document.addEventListener("DOMContentLoaded", () => {
     return unaccented.replace(/\P{ASCII}/gu, (letter) => plainLetters[letter] ?? letter);
   }
 
+  // textsOf returns what the search looks at. The titles hold the student's id and the remarks on the verdict, and
+  // data-words holds what the rest of the page says about the student.
+  function textsOf(row) {
+    const cells = [...row.cells].map((cell) => fold(cell.textContent + " " + cell.title));
+    const inRow = cells.join(" ");
+    return { name: cells[0], inRow, onPage: inRow + " " + fold(row.dataset.words ?? "") };
+  }
+
   function redraw() {
     const wanted = fold(search.value).split(/\s+/).filter(Boolean);
     const matches = (text) => wanted.every((word) => text.includes(word));
@@ -68,9 +85,10 @@ document.addEventListener("DOMContentLoaded", () => {
     view = order;
     if (wanted.length > 0) {
       parseRows(total);
-      // The titles hold the student's id and the remarks on the verdict.
-      searchTexts ??= rows.map((row) => fold([...row.cells].map((cell) => cell.textContent + " " + cell.title).join(" ")));
-      view = (order ?? rows.map((_, index) => index)).filter((index) => matches(searchTexts[index]));
+      searchTexts ??= rows.map(textsOf);
+      // The search for a name leaves out the page's sentences, or "Eve" would find everyone who has "never" there.
+      const scope = searchTexts.some((texts) => matches(texts.name)) ? "inRow" : "onPage";
+      view = (order ?? rows.map((_, index) => index)).filter((index) => matches(searchTexts[index][scope]));
     }
     body.replaceChildren();
     drawn = 0;

@@ -34,8 +34,9 @@ type PageOptions struct {
 	// FinalScore is shown in place of the result's score, and DecisionNote says why.
 	FinalScore   *result.Points
 	DecisionNote string
-	// Deduction, such as "10 points deducted: late", is shown in place of DecisionNote and the two scores.
+	// Deduction, such as "10 points deducted: late", is shown in place of DecisionNote. Deducted is its number.
 	Deduction string
+	Deducted  result.Points
 }
 
 // A Fact is a named value that a report lists, unless the value is empty.

@@ -25,8 +25,8 @@ type studentPage struct {
 
 	FinalScore   *result.Points // see [PageOptions]
 	DecisionNote string
-	Deduction    string
-	Exercise     string // the track's title; "" for an unknown track
+	Deduction    *deductionView // nil if there is none
+	Exercise     string         // the track's title; "" for an unknown track
 	VerdictText  string
 	Passed       bool
 	Facts        []Fact
@@ -40,6 +40,7 @@ type studentPage struct {
 	Remarks      []string
 	Failures     []exampleView
 	Rows         []caseRow
+	CasesNote    string // says why the points of Rows do not add up to those of StageBars, or is ""
 	Source       Source
 	SourceViews  []sourceView
 }
@@ -90,8 +91,8 @@ type caseRow struct {
 	DisplayName string
 	VerdictText string
 	Passed      bool
-	// Measurements holds the wall time in ms, the CPU time in ms and the peak memory in MiB. For a hidden
-	// case whose measurements are withheld, it holds dashes.
+	// Measurements holds the wall time in ms, the CPU time in ms and the peak memory in MiB. A dash stands for a
+	// measurement that is withheld or unknown.
 	Measurements [3]string
 }
 
@@ -99,7 +100,7 @@ func newStudentPage(frame webpage.Frame, raw result.Result, tracks *Dialects, op
 	r := textfmt.MapStrings(raw, textfmt.VisibleLines)
 	page := studentPage{
 		Frame: frame, Result: r, FinalScore: options.FinalScore, DecisionNote: options.DecisionNote,
-		Deduction:   options.Deduction,
+		Deduction:   newDeductionView(r, options),
 		VerdictText: wording.VerdictText(r.Verdict), Passed: r.Verdict == result.Accepted,
 		Facts: facts(r, options), Hidden: wording.HiddenText(r), NotRun: wording.NotRunText(r),
 		Penalty: wording.JoinNonEmpty(wording.PenaltyText(r), wording.UnreadableText(r)),
@@ -129,6 +130,7 @@ func newStudentPage(frame webpage.Frame, raw result.Result, tracks *Dialects, op
 		}
 	}
 	page.StageBars, page.StagesNote = stageBars(r)
+	page.CasesNote = casesNote(r)
 	if track, found := tracks.Tracks(r.Track); found {
 		page.Exercise = result.WithEdition(track.Title, r.Edition)
 	}
@@ -158,6 +160,15 @@ func stageBars(r result.Result) (bars []stageBar, note string) {
 	return bars, note
 }
 
+func casesNote(r result.Result) string {
+	if r.RestoredPoints() == 0 {
+		return ""
+	}
+	return "A case with a fault of output, such as a debug print, fails and has 0 points in this table. " +
+		"If its replies are right, its points still count in the stages, and such faults are deducted only once: " +
+		wording.PenaltyText(r) + "."
+}
+
 // namelessRow sums up the hidden cases that a student cannot tell apart.
 func namelessRow(all []result.CaseResult) caseRow {
 	row := caseRow{DisplayName: textfmt.Plural(len(all), "hidden case", "hidden cases"), Measurements: [3]string{"–", "–", "–"}}
@@ -184,7 +195,8 @@ func measurements(c result.CaseResult) [3]string {
 	if isWithheld(c) {
 		return [3]string{"–", "–", "–"}
 	}
-	return [3]string{strconv.FormatInt(c.WallMS, 10), strconv.FormatInt(c.CPUMS, 10), webpage.Megabytes(c.PeakRSSKB)}
+	memory := cmp.Or(webpage.PeakMemory(c.PeakRSSKB), "–")
+	return [3]string{strconv.FormatInt(c.WallMS, 10), strconv.FormatInt(c.CPUMS, 10), memory}
 }
 
 func passedText(stage result.StageResult) string {
@@ -206,7 +218,7 @@ func facts(result result.Result, options PageOptions) []Fact {
 	return slices.DeleteFunc(all, func(f Fact) bool { return f.Value == "" })
 }
 
-// usageFacts returns the total CPU time and the peak memory of the cases, or nothing if none was measured.
+// usageFacts returns the total CPU time and the peak memory of the cases, as far as they were measured.
 func usageFacts(all []result.CaseResult) []Fact {
 	used := wording.UsageOf(all)
 	if used == (wording.Usage{}) {
@@ -216,10 +228,11 @@ func usageFacts(all []result.CaseResult) []Fact {
 	if slices.ContainsFunc(all, isWithheld) {
 		scope = ", without the hidden cases"
 	}
-	return []Fact{
-		{"Total CPU time", strconv.FormatInt(used.CPUMS, 10) + " ms" + scope},
-		{"Peak memory", webpage.Megabytes(used.PeakRSSKB) + " MiB" + scope},
+	facts := []Fact{{"Total CPU time", strconv.FormatInt(used.CPUMS, 10) + " ms" + scope}}
+	if memory := webpage.PeakMemory(used.PeakRSSKB); memory != "" {
+		facts = append(facts, Fact{"Peak memory", memory + " MiB" + scope})
 	}
+	return facts
 }
 
 func newExampleView(r result.Result, e *findings.Example, options wording.Options) *exampleView {
