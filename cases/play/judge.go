@@ -4,8 +4,10 @@ import "isrgrade/reference"
 
 // Judged is the verdict on the user's latest answer in a quiz.
 type Judged struct {
-	Right    bool     `json:"right"`
-	Expected []string `json:"expected"`
+	Right bool           `json:"right"`
+	Lines []ComparedLine `json:"lines"` // the right answer beside the user's
+	// Spaced has the fields in which the user typed a space, such as "ISR= 6". The quiz accepts them.
+	Spaced []string `json:"spaced"`
 	// Mistakes lists the mistakes with which a program would have given all of the user's answers
 	// so far. It is empty if the latest answer is right.
 	Mistakes []Named  `json:"mistakes"`
@@ -28,7 +30,8 @@ func (q *Quiz) Judge(answers []Answered) (Judged, bool) {
 	}
 	last := all[len(all)-1]
 	judged := Judged{
-		Right: last.text == last.correctAnswer, Expected: orEmpty(last.trace.Expected()[last.step]),
+		Right: last.text == last.correctAnswer, Spaced: spacedFields(last.lines),
+		Lines:    compareLines(last.read(last.trace.Expected()[last.step]), last.lines),
 		Mistakes: []Named{}, Because: last.reasoning(q.track.Model),
 	}
 	if !judged.Right {

@@ -98,46 +98,11 @@ func (q *Quiz) addTrace(trace *cases.Trace) {
 	}
 }
 
-// normalize returns the lines of an answer in the form in which answers are compared. Like the grader, it ignores the
-// order within a list of brokers. Because a person types the answer, it also ignores spacing and case, and the time may
-// be omitted where it is that of the command. A line may begin with ">", as the replies in the handouts do.
-func (item *quizItem) normalize(lines []string) string {
-	now := "T=" + strconv.FormatInt(item.trace.Steps[item.step].Command.Time, 10)
-	var kept []string
-	for _, line := range lines {
-		line = strings.TrimPrefix(strings.TrimSpace(line), ">")
-		words := strings.Fields(strings.ToUpper(spacedComma.ReplaceAllString(line, ",")))
-		if len(words) > 0 && words[0] == now {
-			words = words[1:]
-		}
-		for i, word := range words {
-			words[i] = withSortedBrokers(&item.trace.Model.Grammar, word)
-		}
-		if text := strings.Join(words, " "); text != "" && text != "-" { // "-" stands for no output
-			kept = append(kept, text)
-		}
-	}
-	return strings.Join(kept, "\n")
-}
-
-var spacedComma = regexp.MustCompile(`\s*,\s*`)
-
-// withSortedBrokers sorts the list in a word such as ISR=7,5. It returns any other word unchanged.
-func withSortedBrokers(grammar *reference.Grammar, word string) string {
-	label, list, _ := strings.Cut(word, "=")
-	isBrokers := func(field reference.Arg) bool { return field.Kind == reference.Brokers && field.Label == label }
-	for _, shape := range grammar.Replies {
-		if strings.Contains(list, ",") && slices.ContainsFunc(shape.Fields, isBrokers) {
-			return label + "=" + strings.Join(slices.Sorted(strings.SplitSeq(list, ",")), ",")
-		}
-	}
-	return word
-}
-
 // A response is an answer of the user, normalized, together with its question.
 type response struct {
 	*quizItem
-	text string
+	text  string
+	lines [][]word // the answer as it was typed
 }
 
 // responses returns those answers that belong to a question of this quiz.
@@ -145,7 +110,8 @@ func (q *Quiz) responses(answers []Answered) []response {
 	var all []response
 	for _, given := range answers {
 		if item, ok := q.find(given.Question); ok {
-			all = append(all, response{item, item.normalize(strings.Split(given.Text, "\n"))})
+			lines := item.read(strings.Split(given.Text, "\n"))
+			all = append(all, response{item, normalText(lines), lines})
 		}
 	}
 	return all

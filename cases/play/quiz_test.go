@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"isrgrade/cases"
+	"isrgrade/cases/failover"
 	"isrgrade/cases/gen"
 	"isrgrade/cases/isr"
 	"isrgrade/cases/play"
@@ -116,8 +117,9 @@ func TestJudgeIgnoresCaseSpacingAndTime(t *testing.T) {
 		if !ok || judged.Right != row.right {
 			t.Errorf("%s: %q is judged right=%v, want %v", row.reason, row.text, judged.Right, row.right)
 		}
-		if len(judged.Because) == 0 || judged.Expected[0] != right {
-			t.Errorf("%s: the right answer is given as %q for %q", row.reason, judged.Expected, right)
+		expected := strings.NewReplacer("[", "", "]", "").Replace(bracketed(judged.Lines[0].Expected))
+		if len(judged.Because) == 0 || expected != right {
+			t.Errorf("%s: the right answer is given as %q for %q", row.reason, expected, right)
 		}
 	}
 	if _, ok := quiz.Judge([]play.Answered{{Question: "no number", Text: right}}); ok {
@@ -159,5 +161,26 @@ func TestFirstQuestionIsShortAndDoesNotRevealTheAnswer(t *testing.T) {
 				t.Errorf("the forms lack %q:\n%s", form, first.Example)
 			}
 		}
+	}
+}
+
+// An instructor may have handed out a seed, and a tab stores its answers by the ids of their questions. The wanted ids
+// are those that the site of release 217f67d9 asks for the same answers.
+func TestASeedKeepsItsQuestionsBetweenReleases(t *testing.T) {
+	exercise := failover.Exercise()
+	quiz := quizOf(t, &exercise, 1)
+	wrongFields := map[int]string{2: "HW=", 5: "EPOCH="}
+	var answers []play.Answered
+	var ids []string
+	for question, more := quiz.Next(nil); more; question, more = quiz.Next(answers) {
+		ids = append(ids, question.ID)
+		answer := answerAs(t, &exercise.Track, question)
+		if label := wrongFields[len(ids)]; label != "" {
+			answer = strings.Replace(answer, label, label+"9", 1)
+		}
+		answers = append(answers, play.Answered{Question: question.ID, Text: answer})
+	}
+	if got, want := strings.Join(ids, " "), "205 398 401 218 435 422 209 42 152 328"; got != want {
+		t.Errorf("the questions are %s, want %s", got, want)
 	}
 }

@@ -87,17 +87,32 @@ async function showVerdict() {
       element("ul", { class: "plain", id: "because" }, ...judged.because.map((line) => element("li", {}, line))))));
   moveTo(byID("verdict"), byID("verdict"));
   byID("verdict").scrollIntoView({ block: "nearest" });
+  byID("verdict").querySelector(".actual")?.scrollIntoView({ block: "nearest" }); // a long verdict may not fit
 }
 
 function verdict(judged) {
   const text = judged.right ? [element("p", {}, element("strong", {}, "✓ Right."))] : [
     element("p", {}, element("strong", {}, "✗ Not quite."), " The right answer to ",
       element("code", {}, quiz.question.trace.at(-1)), ":"),
-    element("pre", {}, judged.expected.join("\n")),
+    element("pre", {}, ...judged.lines.flatMap(comparedLine)),
   ];
+  text.push(...judged.spaced.slice(0, 1).map((field) => element("p", {}, "The quiz ignores the space in ",
+    element("code", {}, field), ", but a program must print no space inside a field.")));
   return element("div", { id: "verdict", role: "status", tabindex: -1 }, ...text,
     element("button", { type: "button", class: "primary", id: "next", onclick: next }, "Continue"));
 }
+
+// comparedLine returns a line of the right answer, and below it the reader's line if that is different.
+function comparedLine({ expected, given, right }) {
+  const lines = expected.length ? [element("span", { class: "expected" }, ...markedWords(expected))] : [];
+  if (right) return lines;
+  const label = element("b", {}, expected.length ? "✗ yours: " : "✗ your extra line: ");
+  const words = given.length ? markedWords(given) : ["(this line is missing)"];
+  return [...lines, element("span", { class: "actual" }, label, ...words)];
+}
+
+const markedWords = (words) =>
+  words.flatMap(({ text, differs }) => [" ", differs ? element("mark", {}, text) : text]).slice(1);
 
 // matchingMistakes returns a sentence with the given subject and a list, or no elements if there are no mistakes.
 function matchingMistakes(subject, mistakes) {
