@@ -39,7 +39,7 @@ func buttons() []cases.Button {
 		{Label: "crash and lose {number}", Line: "CRASH {broker} lost {number}"},
 		{Label: "stop in good order", Line: "STOP {broker}"},
 		{Label: "start", Line: "START {broker}"},
-		{Label: "restart unnoticed", Line: "RESTART {broker} lost 0"},
+		{Label: "restart", Line: "RESTART {broker} lost 0"},
 		{Label: "restart and lose {number}", Line: "RESTART {broker} lost {number}"},
 	}
 }

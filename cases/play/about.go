@@ -29,7 +29,7 @@ type Listed struct {
 type Opening struct {
 	Name  string   `json:"name"` // that of its case
 	Title string   `json:"title"`
-	Words []string `json:"words"` // the lines of the description
+	Words []string `json:"words"` // the paragraphs of the description
 	Trace string   `json:"trace"`
 	// Step is the number of commands that the page plays when it loads the example. For a scene it is 0, or 1 if
 	// none of the playground's buttons is valid before the first command.
@@ -81,7 +81,7 @@ func newScene(track *cases.Track, c cases.Case) Opening {
 	for i := range stripped.Steps {
 		stripped.Steps[i].Replies = nil
 	}
-	scene := Opening{Name: c.Name, Title: c.Trace.Title(), Words: trimLines(c.Trace.Intro), Trace: stripped.String()}
+	scene := Opening{Name: c.Name, Title: c.Trace.Title(), Words: paragraphs(c.Trace.Intro), Trace: stripped.String()}
 	groups := Buttons(track, strings.Join(c.Trace.Header(), "\n"), c.Trace.Steps[0].Command.Time, "1")
 	if !slices.ContainsFunc(groups, func(group Group) bool { return len(group.Buttons) > 0 }) {
 		scene.Step = 1

@@ -21,7 +21,7 @@ type Group struct {
 }
 
 // Press describes one button: its label, and the command (without a time) that it adds to the
-// trace.
+// trace. The label is unique in its group.
 type Press struct {
 	Label string `json:"label"`
 	Line  string `json:"line"`
@@ -86,8 +86,8 @@ func (b *buttonBuilder) group(name string, broker int) Group {
 			continue
 		}
 		label := strings.ReplaceAll(button.Label, "{number}", b.number)
-		takesNumber := label != button.Label
-		if takesNumber || !slices.ContainsFunc(group.Buttons, func(p Press) bool { return p.Line == line }) {
+		// Two buttons may have the same command for a while. Both stay, so that no button moves while the cluster runs.
+		if !slices.ContainsFunc(group.Buttons, func(p Press) bool { return p.Label == label }) {
 			group.Buttons = append(group.Buttons, Press{label, line})
 		}
 		if button.ByItself && broker != noBroker {

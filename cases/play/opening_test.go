@@ -35,3 +35,14 @@ func TestEverySceneOpensWithALeaderAndButtons(t *testing.T) {
 		}
 	}
 }
+
+func TestWrappedCommentsAreShownAsParagraphs(t *testing.T) {
+	about := play.NewDesk(tracks.All()).Answer([]byte(`{"op": "track", "track": "kafka"}`))
+	if !strings.Contains(string(about), "At 1600 it is proposed again") {
+		t.Error("the description of the worked trace of kafka breaks in the middle of a sentence")
+	}
+	session := play.Play(lesson(), header+"t=0 APPEND 1\n# The log\n# grows.\n#\n# Again.\nt=1 APPEND 1\n", nil)
+	if got, want := session.Steps[1].Notes, []string{"The log grows.", "Again."}; !slices.Equal(got, want) {
+		t.Errorf("the notes are %q, want %q", got, want)
+	}
+}

@@ -49,7 +49,7 @@ type Step struct {
 	Line    int      `json:"line"` // the number, from 1, of the command's last reply line, or of its own line if it has no reply
 	Command string   `json:"command"`
 	Time    int64    `json:"time"`  // ms
-	Notes   []string `json:"notes"` // the comments before the command
+	Notes   []string `json:"notes"` // the paragraphs of the comments before the command
 	Replies []string `json:"replies"`
 	Because []string `json:"because"` // the reasoning of the correct program
 	View    *Moment  `json:"view"`    // the state after the command
@@ -165,7 +165,7 @@ func (s *Session) play(track *cases.Track, config *reference.Config, reader *cas
 
 func newStep(track *cases.Track, config *reference.Config, source *cases.Step, correct, faulty *simulation) Step {
 	step := Step{
-		Line: source.Line + len(source.Replies), Time: source.Command.Time, Notes: trimLines(source.Comments),
+		Line: source.Line + len(source.Replies), Time: source.Command.Time, Notes: paragraphs(source.Comments),
 		Command: string(track.Grammar.AppendCommand(nil, config, &source.Command)),
 		Because: orEmpty(correct.Explain(&source.Command)),
 	}
@@ -181,6 +181,17 @@ func trimLines(lines []string) []string {
 	all := make([]string, len(lines))
 	for i, line := range lines {
 		all[i] = strings.TrimSpace(line)
+	}
+	return all
+}
+
+// paragraphs joins the lines of a comment, which are wrapped to the width of a file. An empty line ends a paragraph.
+func paragraphs(lines []string) []string {
+	all := []string{}
+	for paragraph := range strings.SplitSeq(strings.Join(trimLines(lines), "\n"), "\n\n") {
+		if text := strings.TrimSpace(paragraph); text != "" {
+			all = append(all, strings.ReplaceAll(text, "\n", " "))
+		}
 	}
 	return all
 }

@@ -49,7 +49,7 @@ func (v *validator) Check(command *reference.Command) *reference.Problem {
 	case verbStart:
 		return v.checkDown(command)
 	case verbRestart:
-		return cmp.Or(v.checkFollower(command, "can restart unnoticed"), v.checkLost(command))
+		return cmp.Or(v.checkFollower(command, "can restart"), v.checkLost(command))
 	default:
 		return nil
 	}

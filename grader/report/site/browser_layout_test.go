@@ -107,9 +107,10 @@ func handoutLeadsToTheScenes(t *testing.T, b browsertest.Tab, dir string) {
 
 func fitsALaptop(t *testing.T, b browsertest.Tab, dir string) {
 	b.Do(t, chromedp.EmulateViewport(1280, 800))
+	visit(t, b, address(dir, "play.html", ""))
 	for _, track := range tracks.IDs() {
-		visit(t, b, address(dir, "play.html", "track="+track))
-		waitFor(t, b, `document.querySelector("#buttons button")`)
+		navigate(t, b, "track="+track)
+		playTab{t, b}.do("")
 		b.Capture(t, "laptop-"+track)
 		if bottom := browsertest.Value[float64](t, b, `byID("buttons").getBoundingClientRect().bottom`); bottom > 800 {
 			t.Errorf("in %s, the buttons end %.0f pixels down", track, bottom)
@@ -123,9 +124,9 @@ func fitsALaptop(t *testing.T, b browsertest.Tab, dir string) {
 
 func isLightAndDark(t *testing.T, b browsertest.Tab, dir string) {
 	colours := map[string]bool{}
+	visit(t, b, play.Address(address(dir, "play.html", ""), "isr", exactlyLagMax, "shrink-at-limit"))
 	for _, scheme := range []string{"light", "dark"} {
 		b.Prefer(t, scheme)
-		visit(t, b, play.Address(address(dir, "play.html", ""), "isr", exactlyLagMax, "shrink-at-limit"))
 		colours[browsertest.Value[string](t, b, `getComputedStyle(document.body).backgroundColor + getComputedStyle(document.querySelector(".broker")).backgroundColor`)] = true
 		b.Capture(t, "play-"+scheme)
 	}

@@ -1,6 +1,7 @@
 package site_test
 
 import (
+	"net/url"
 	"strings"
 	"testing"
 
@@ -43,9 +44,14 @@ func (p playTab) keys(keys string) {
 func (p playTab) press(group, label string) {
 	p.Helper()
 	p.do("")
-	p.do(`[...document.querySelectorAll('[aria-label="` + group + `"] button')]
-		.find((one) => one.textContent === ` + quoted(label) + `).focus()`)
+	p.do(button(group, label) + `.focus()`)
 	p.keys(kb.Enter)
+}
+
+// button returns an expression for the button with a label in the group with a name.
+func button(group, label string) string {
+	return `[...document.querySelectorAll('[aria-label="` + group + `"] button')]
+		.find((one) => one.textContent === ` + quoted(label) + `)`
 }
 
 func (p playTab) expect(expression, want string) {
@@ -138,8 +144,18 @@ func keepsTypedText(t *testing.T, b browsertest.Tab, dir string) {
 		browsertest.Value[bool](t, b, `history.back(), true`) // p.do would rewrite the address, and so cancel this
 		waitFor(t, b, `byID("trace").value === `+quoted(typed))
 	}
-	visit(t, b, address(dir, "play.html", "track=isr")) // the link at the top of the handout
+	navigate(t, b, "track=isr") // the link at the top of the handout
 	p.expect(`byID("trace").value`, typed)
+	p.expect(`byID("own").checkVisibility()`, "false")
+
+	// The user opens an example from the page of mistakes, changes it, and returns by way of another page.
+	navigate(t, b, "track=isr&mistakes=shrink-at-limit&trace="+url.QueryEscape(exactlyLagMax))
+	p.press("partition", "append 3")
+	visit(t, b, address(dir, "play.html", "track=isr"))
+	p.expectText("own", "back to your trace that ends with # t=5 STATUS")
+	p.do(`byID("own").querySelector("button").click()`)
+	p.expect(`byID("trace").value`, typed)
+	p.expect(`byID("own").children.length + byID("own").innerText`, "1back to your trace that ends with t=600 APPEND 3")
 	b.CheckQuiet(t)
 }
 

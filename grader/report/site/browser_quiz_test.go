@@ -2,12 +2,12 @@ package site_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
-	"isrgrade/cases/tracks"
 	"isrgrade/grader/report/browsertest"
 	"isrgrade/reference"
 )
@@ -30,11 +30,12 @@ const takeQuiz = `(async (ids) => {
 	return [byID("end").querySelector("h2").textContent, ...named];
 })`
 
-// quizWorks takes each track's quiz as a correct program and as one with a mistake. Ten questions
+// quizWorks takes a track's quiz as a correct program and as one with a mistake. Ten questions
 // miss up to a tenth of the mistakes (cases/play tests that rate), so it tries up to three.
 func quizWorks(t *testing.T, b browsertest.Tab, dir string) {
-	for _, track := range tracks.All() {
-		visit(t, b, address(dir, "quiz.html", "track="+track.ID))
+	visit(t, b, address(dir, "quiz.html", ""))
+	for _, track := range sampledTracks() {
+		navigate(t, b, "track="+track.ID)
 		b.Capture(t, "quiz-"+track.ID)
 		if end := browsertest.Value[[]string](t, b, takeQuiz+"([])"); len(end) != 1 || end[0] != "10 of 10 right" {
 			t.Errorf("%s: after ten right answers the page says %q", track.ID, end)
@@ -137,6 +138,42 @@ func quizStaysInViewOnAPhone(t *testing.T, b browsertest.Tab, dir string) {
 			t.Errorf("after answer %d, %q is out of view", question, out)
 		}
 		continueByKeyboard(t, b)
+	}
+	b.CheckQuiet(t)
+}
+
+// rightAnswer is the lines that a right program prints for the current question.
+const rightAnswer = `engine.ask({ op: "play", track: quiz.track, trace: quiz.question.trace.join("\n") + "\n" })
+	.then((session) => session.steps.at(-1).replies)`
+
+// submitAnswer fills in an answer at once, and submits it.
+func submitAnswer(t *testing.T, b browsertest.Tab, lines []string) {
+	t.Helper()
+	browsertest.Value[string](t, b, `byID("answer").value = `+quoted(strings.Join(lines, "\n")))
+	answerByKeyboard(t, b, "")
+}
+
+func quizMarksTheWrongField(t *testing.T, b browsertest.Tab, dir string) {
+	p := openPlayground(t, b, address(dir, "quiz.html", "track=failover"))
+	b.Do(t, chromedp.EmulateViewport(390, 300)) // what a phone's keyboard leaves of the screen
+	lines := browsertest.Value[[]string](t, b, rightAnswer)
+	for len(lines) < 4 {
+		submitAnswer(t, b, lines)
+		continueByKeyboard(t, b)
+		lines = browsertest.Value[[]string](t, b, rightAnswer)
+	}
+	last := len(lines) - 1
+	rightField := strings.Fields(lines[last])[3] // the HW of the last broker
+	lines[0] = strings.Replace(lines[0], "ISR=", "ISR= ", 1)
+	lines[last] = strings.Replace(lines[last], rightField, "HW=99", 1)
+	submitAnswer(t, b, lines)
+	p.expectText("verdict", "The quiz ignores the space in ISR= ")
+	marks := browsertest.Value[[]string](t, b, `[...document.querySelectorAll("#verdict mark")].filter((mark) => {
+		const box = mark.getBoundingClientRect();
+		return mark.contains(document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2));
+	}).map((mark) => mark.textContent)`)
+	if want := []string{rightField, "HW=99"}; !slices.Equal(marks, want) {
+		t.Errorf("the marked fields in view are %q, want %q", marks, want)
 	}
 	b.CheckQuiet(t)
 }

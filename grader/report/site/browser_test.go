@@ -24,40 +24,43 @@ import (
 	"isrgrade/reference"
 )
 
-// TestIntegrationSite checks the site in a real browser.
+// TestIntegrationSite checks the site in a real browser. `make eval` repeats some checks for more tracks and traces.
 func TestIntegrationSite(t *testing.T) {
-	tier.Integration(t)
+	tier.IntegrationAndEval(t)
 	started := browsertest.Start(t)
 	dir := writeSite(t)
 	for name, check := range map[string]func(*testing.T, browsertest.Tab, string){
-		"a page opened as a file plays the whole trace":         playsEveryTrace,
-		"a report's link shows what the program printed":        showsTheReport,
-		"a shortcut shows and explains its mistake":             shortcutsExplain,
-		"typed text is never lost":                              keepsTypedText,
-		"the keyboard keeps the state and the focus":            keyboardKeepsTheState,
-		"another track stops the cluster":                       anotherTrackStopsTheCluster,
-		"buttons take a number":                                 buttonsTakeANumber,
-		"scenes can be typed and chosen":                        typesEveryScene,
-		"an invalid line is reported with its number":           reportsAWrongLine,
-		"two programs are compared at their first divergence":   showsFirstDivergence,
-		"one click shows where the classic mistakes differ":     offersADifference,
-		"a laptop shows the next commands without scrolling":    fitsALaptop,
-		"buttons add commands":                                  buttonsAddCommands,
-		"the page works by keyboard":                            worksByKeyboard,
-		"the URL restores the trace, the step and the mistakes": urlRestoresState,
-		"the cluster runs by itself":                            clusterRuns,
-		"the quiz praises answers or names their mistake":       quizWorks,
-		"times are exact, or refused with a reason":             timesAreExactOrRefused,
-		"a damaged address opens the defaults":                  damagedAddressOpensDefaults,
-		"the output scrolls to the current step":                outputFollowsTheStep,
-		"the quiz keeps its answers and the typed text":         quizKeepsItsState,
-		"the quiz survives a double click and an empty answer":  quizSurvivesHaste,
-		"a phone shows the question and the verdict":            quizStaysInViewOnAPhone,
-		"the links at the top keep the track":                   linksKeepTheTrack,
-		"the handout of failover leads to the scenes":           handoutLeadsToTheScenes,
-		"pages fit a phone":                                     fitsAPhone,
-		"pages are light and dark":                              isLightAndDark,
-		"the site works from a web server":                      worksFromAServer,
+		"a page opened as a file plays the whole trace":          playsEveryTrace,
+		"a report's link shows what the program printed":         showsTheReport,
+		"a shortcut shows and explains its mistake":              shortcutsExplain,
+		"typed text is never lost":                               keepsTypedText,
+		"the keyboard keeps the state and the focus":             keyboardKeepsTheState,
+		"another track stops the cluster":                        anotherTrackStopsTheCluster,
+		"buttons take a number":                                  buttonsTakeANumber,
+		"scenes can be typed and chosen":                         typesEveryScene,
+		"an invalid line is reported with its number":            reportsAWrongLine,
+		"two programs are compared at their first divergence":    showsFirstDivergence,
+		"one click shows where the classic mistakes differ":      offersADifference,
+		"a laptop shows the next commands without scrolling":     fitsALaptop,
+		"buttons add commands":                                   buttonsAddCommands,
+		"the page works by keyboard":                             worksByKeyboard,
+		"the URL restores the trace, the step and the mistakes":  urlRestoresState,
+		"the cluster runs by itself":                             clusterRuns,
+		"a press counts while the cluster runs":                  pressCountsWhileTheClusterRuns,
+		"quick clicks count, unless they hit another button":     quickClicksCount,
+		"the quiz marks the wrong field, and remarks on a space": quizMarksTheWrongField,
+		"the quiz praises answers or names their mistake":        quizWorks,
+		"times are exact, or refused with a reason":              timesAreExactOrRefused,
+		"a damaged address opens the defaults":                   damagedAddressOpensDefaults,
+		"the output scrolls to the current step":                 outputFollowsTheStep,
+		"the quiz keeps its answers and the typed text":          quizKeepsItsState,
+		"the quiz survives a double click and an empty answer":   quizSurvivesHaste,
+		"a phone shows the question and the verdict":             quizStaysInViewOnAPhone,
+		"the links at the top keep the track":                    linksKeepTheTrack,
+		"the handout of failover leads to the scenes":            handoutLeadsToTheScenes,
+		"pages fit a phone":                                      fitsAPhone,
+		"pages are light and dark":                               isLightAndDark,
+		"the site works from a web server":                       worksFromAServer,
 	} {
 		t.Run(name, func(t *testing.T) { check(t, browsertest.NewTab(t, started), dir) })
 	}
@@ -117,6 +120,17 @@ func visit(t *testing.T, b browsertest.Tab, address string) {
 	waitFor(t, b, `document.body.classList.contains("ready")`)
 }
 
+// navigate opens another fragment in the playground or the quiz that the tab shows. Unlike visit, it does not compile
+// the WebAssembly again, which takes most of the time of these tests.
+func navigate(t *testing.T, b browsertest.Tab, fragment string) {
+	t.Helper()
+	browsertest.Value[bool](t, b, `history.pushState(null, "", `+quoted("#"+fragment)+`);
+		openAddress().then(() => true)`)
+}
+
+// sampledTracks returns the tracks for a check of page code that is the same for all of them.
+func sampledTracks() []cases.Track { return tier.Size(tracks.All()[:1], tracks.All()) }
+
 // waitFor waits until a condition holds in the page.
 func waitFor(t *testing.T, b browsertest.Tab, condition string) {
 	t.Helper()
@@ -158,10 +172,9 @@ const playAll = `(async (track, text) => {
 	return steps;
 })`
 
-// tracesPlayed is the number of traces per track on which the page is compared with explain.
-const tracesPlayed = 5
-
+// playsEveryTrace compares the page with explain on generated traces of each track.
 func playsEveryTrace(t *testing.T, b browsertest.Tab, dir string) {
+	tracesPlayed := tier.Size(1, 5)
 	visit(t, b, address(dir, "play.html", ""))
 	for _, exercise := range tracks.Exercises() {
 		traces := generated(t, &exercise, gen.Options{Seed: 5, Count: tracesPlayed, Commands: 24})
@@ -198,8 +211,9 @@ func equalSteps(a, b playedStep) bool {
 }
 
 func typesEveryScene(t *testing.T, b browsertest.Tab, dir string) {
-	for _, track := range tracks.All() {
-		visit(t, b, address(dir, "play.html", "track="+track.ID))
+	visit(t, b, address(dir, "play.html", ""))
+	for _, track := range sampledTracks() {
+		navigate(t, b, "track="+track.ID)
 		titles := browsertest.Value[[]string](t, b, `[...byID("scene").options].slice(1).map((o) => o.textContent)`)
 		if len(titles) != len(track.Scenes) {
 			t.Errorf("%s: the scenes are %q", track.ID, titles)
@@ -310,6 +324,7 @@ func clusterRuns(t *testing.T, b browsertest.Tab, dir string) {
 
 func timesAreExactOrRefused(t *testing.T, b browsertest.Tab, dir string) {
 	const header = "LAG_MAX 500\nMIN_ISR 1\nREPLICAS 5 6\n"
+	visit(t, b, address(dir, "play.html", ""))
 	for _, row := range []struct{ last, wait, wantButton, wantText string }{
 		{"0", "99999999999999999999", "", "the time 99999999999999999999 is not"},
 		{"0", "1e30", "", "No command can follow"},
@@ -320,7 +335,7 @@ func timesAreExactOrRefused(t *testing.T, b browsertest.Tab, dir string) {
 		{"5", "", "t=5 ", ""},
 		{"99999999999999999999", "1", "", "the trace has an error"},
 	} {
-		visit(t, b, play.Address(address(dir, "play.html", ""), "isr", header+"t="+row.last+" STATUS\n"))
+		navigate(t, b, "track=isr&trace="+url.QueryEscape(header+"t="+row.last+" STATUS\n"))
 		got := browsertest.Value[[]string](t, b, `(byID("wait").value = `+quoted(row.wait)+`,
 			drawButtons().then(() => [byID("buttons").querySelector("button")?.title ?? "", byID("buttons").textContent]))`)
 		if !strings.HasPrefix(got[0], row.wantButton) || !strings.Contains(got[1], row.wantText) {
@@ -334,12 +349,18 @@ func timesAreExactOrRefused(t *testing.T, b browsertest.Tab, dir string) {
 }
 
 func damagedAddressOpensDefaults(t *testing.T, b browsertest.Tab, dir string) {
-	for _, number := range []string{"x", "-1", "1.5", "99999999999999999999"} {
-		visit(t, b, address(dir, "play.html", "track=none&step="+number+"&trace="+url.QueryEscape(exactlyLagMax)))
+	numbers := []string{"x", "-1", "1.5", "99999999999999999999"}
+	visit(t, b, address(dir, "play.html", "track=none"))
+	for _, number := range numbers {
+		navigate(t, b, "track=none&step="+number+"&trace="+url.QueryEscape(exactlyLagMax))
 		if got := browsertest.Value[string](t, b, `byID("where").textContent`); got != "3 of 3: t=500 STATUS" {
 			t.Errorf("step %s: the playground shows %q", number, got)
 		}
-		visit(t, b, address(dir, "quiz.html", "track=none&seed="+number))
+	}
+	visit(t, b, address(dir, "quiz.html", "track=none"))
+	for _, number := range numbers {
+		browsertest.Value[string](t, b, `byID("progress").textContent = ""`)
+		navigate(t, b, "track=none&seed="+number)
 		if got := browsertest.Value[string](t, b, `byID("progress").textContent`); !strings.HasPrefix(got, "Question 1 ") {
 			t.Errorf("seed %s: the quiz shows %q", number, got)
 		}

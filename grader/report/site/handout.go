@@ -17,19 +17,34 @@ import (
 
 func handoutPage(track string) string { return track + "-handout.html" }
 
-// trackHandout converts a track's handout and its appendices to HTML.
-func (w *writer) trackHandout(track *Track) (template.HTML, error) {
+// trackHandout converts a track's handout and its appendices to HTML. The body is without the title, because every
+// page of the site has its title at the top.
+func (w *writer) trackHandout(track *Track) (title string, body template.HTML, err error) {
 	markdown, err := docs.WithAppendices(string(track.Handout), track.ID)
 	if err != nil {
-		return "", err
+		return "", "", err
 	}
-	return w.handout([]byte(markdown))
+	title, rest := cutTitle(markdown)
+	body, err = w.handout([]byte(rest), "main", "stages")
+	return title, body, err
+}
+
+// cutTitle splits a handout into its title, which is its first line, and the rest.
+func cutTitle(markdown string) (title, rest string) {
+	title, rest, _ = strings.Cut(strings.TrimPrefix(markdown, "# "), "\n")
+	return title, rest
 }
 
 // handout converts a handout, the Markdown description of an exercise, to HTML. Links to other handouts
 // point to their pages on the site, and links to other documents of the repository become plain text.
-func (w *writer) handout(markdown []byte) (template.HTML, error) {
-	document := parser.New(parser.WithExtensions(extension.NewTableParser()), parser.WithAutoHeadingID()).Parse(markdown)
+// No heading gets one of usedIDs, the ids of the page around the handout.
+func (w *writer) handout(markdown []byte, usedIDs ...string) (template.HTML, error) {
+	context := parser.NewContext()
+	for _, id := range usedIDs {
+		context.IDs().Put([]byte(id))
+	}
+	reader := parser.New(parser.WithExtensions(extension.NewTableParser()), parser.WithAutoHeadingID())
+	document := reader.Parse(markdown, parser.WithContext(context))
 	for _, link := range documentLinks(document, markdown) {
 		name, section, _ := strings.Cut(link.Destination.Value(markdown), "#")
 		if page := w.pageOf(name); page != "" {
@@ -59,7 +74,7 @@ func SinglePage(markdown []byte, style string) ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("read the page's template: %w", err)
 	}
-	title, _, _ := strings.Cut(strings.TrimPrefix(string(markdown), "# "), "\n")
+	title, _ := cutTitle(string(markdown))
 	var page bytes.Buffer
 	if err := layout.Execute(&page, map[string]any{"Title": title, "Style": template.CSS(style), "Body": body}); err != nil {
 		return nil, fmt.Errorf("write the page: %w", err)

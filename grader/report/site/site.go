@@ -154,12 +154,12 @@ func links(name, track string) []link {
 }
 
 func (w *writer) trackPages(track *Track) {
-	handout, err := w.trackHandout(track)
+	title, handout, err := w.trackHandout(track)
 	if err != nil {
 		w.add(handoutPage(track.ID), nil, err)
 		return
 	}
-	w.page(handoutPage(track.ID), "handout.html", track.Title, track.ID, func(data *pageData) {
+	w.page(handoutPage(track.ID), "handout.html", title, track.ID, func(data *pageData) {
 		data.Handout, data.Stages = handout, track.Stages
 	})
 	w.page(track.ID+"-mistakes.html", "mistakes.html", "Common mistakes: "+track.Title, track.ID, func(data *pageData) {
@@ -172,7 +172,8 @@ func (w *writer) trackPages(track *Track) {
 func (w *writer) scripts(style string, program []byte) {
 	siteStyle, err := pages.ReadFile("page/site.css")
 	w.add("style.css", append([]byte(style+"\n"), siteStyle...), err)
-	for _, name := range []string{"engine.js", "page.js", "play.js", "play-buttons.js", "play-draw.js", "quiz.js"} {
+	scripts := []string{"engine.js", "page.js", "play.js", "play-buttons.js", "play-draw.js", "play-own.js", "quiz.js"}
+	for _, name := range scripts {
 		text, err := pages.ReadFile("page/" + name)
 		w.add(name, text, err)
 	}

@@ -74,6 +74,26 @@ func TestEveryLinkLeadsToAFileOfTheSite(t *testing.T) {
 	}
 }
 
+var elementID = regexp.MustCompile(` id="([^"]*)"`)
+
+func TestEveryPageHasOneTitleAndNoIDTwice(t *testing.T) {
+	for name, text := range files(t) {
+		if !strings.HasSuffix(name, ".html") {
+			continue
+		}
+		if titles := strings.Count(text, "<h1"); titles != 1 {
+			t.Errorf("%s has %d h1 headings", name, titles)
+		}
+		seen := map[string]bool{}
+		for _, found := range elementID.FindAllStringSubmatch(text, -1) {
+			if seen[found[1]] {
+				t.Errorf("%s has the id %q twice", name, found[1])
+			}
+			seen[found[1]] = true
+		}
+	}
+}
+
 // The handouts link to each other in the repository.
 func TestAHandoutLinksToThePageOfAnotherHandoutAndToNoOtherDocument(t *testing.T) {
 	texts := files(t)

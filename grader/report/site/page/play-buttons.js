@@ -2,8 +2,7 @@
 "use strict";
 
 // press adds a command after the current step. The later commands may no longer be valid. Those of a scene are dropped,
-// and those of the user are kept as comments. It ignores a command that is no longer valid, as that of a button which
-// is pressed again before the buttons are redrawn.
+// and those of the user are kept as comments. It ignores a command that is not valid there.
 async function press(line) {
   if (byID("trace").value !== play.text) await replay(); // the user has only just typed
   if (play.session.problems.length) return;
@@ -55,41 +54,85 @@ async function drawButtons() {
   if (request !== play.asked) return;
   const focused = { ...document.activeElement.dataset };
   const usable = groups.filter((group) => group.buttons.length || play.modes[group.name]);
-  byID("buttons").replaceChildren(...usable.map((group) => drawGroup(group, now)));
+  setChildren(byID("buttons"), usable.map((group) => drawGroup(group, now)));
   if (problem) byID("buttons").append(element("p", { class: "bad", role: "alert" }, `No command can follow: ${problem}.`));
   else if (!usable.length) byID("buttons").append(element("p", {}, "No button applies here. Step forward, or edit the trace."));
-  if (focused.group) restoreFocus(focused);
+  if (focused.group && !byID("buttons").contains(document.activeElement)) restoreFocus(focused);
 }
 
-// restoreFocus focuses the button that had the focus. After "crash" that is gone, and its neighbour takes over.
-function restoreFocus({ group, label }) {
+// restoreFocus focuses a neighbour of the button that had the focus and is gone, as "crash" is after it is pressed.
+function restoreFocus({ group }) {
   const all = [...document.querySelectorAll("#buttons button")];
-  const inGroup = all.filter((button) => button.dataset.group === group);
-  const next = inGroup.find((button) => button.dataset.label === label) || inGroup[0] || all[0] || byID("wait");
+  const next = all.find((button) => button.dataset.group === group) || all[0] || byID("wait");
   next.focus();
 }
 
-// A double click adds one command. Its second click would hit whichever button has taken the place of the first.
-const isSecondClick = (event) => event.detail > 0 && event.detail % 2 === 0;
+// setChildren is like replaceChildren, but does not touch the children that stay, which must keep their order.
+// A browser forgets that a button is held down if the button leaves the page, even for a moment.
+function setChildren(parent, children) {
+  for (const old of [...parent.children]) {
+    if (!children.includes(old)) old.remove();
+  }
+  children.forEach((child, i) => {
+    if (parent.children[i] !== child) parent.insertBefore(child, parent.children[i] ?? null);
+  });
+}
 
+// drawGroup returns the row of a group of buttons. It updates the row that the page has already, if there is one.
 function drawGroup(group, now) {
-  const buttons = group.buttons.map((button) => element("button", {
-    type: "button", title: `t=${now} ${button.line}`, "data-group": group.name, "data-label": button.label,
-    onclick: (event) => isSecondClick(event) || press(`t=${now} ${button.line}`),
-  }, button.label));
-  return element("div", { class: "group", role: "group", "aria-label": group.name },
-    element("span", { class: "group-name" }, group.name), ...buttons, ...modeButtons(group));
+  const row = [...byID("buttons").children].find((one) => one.dataset.group === group.name) ??
+    element("div", { class: "group", role: "group", "aria-label": group.name, "data-group": group.name },
+      element("span", { class: "group-name" }, group.name));
+  const commands = group.buttons.map(({ label, line }) => {
+    const button = buttonIn(row, label, () => pressLabelled(group.name, label));
+    button.title = `t=${now} ${line}`;
+    return button;
+  });
+  setChildren(row, [row.firstChild, ...commands, ...modeButtons(row, group)]);
+  return row;
+}
+
+// buttonIn returns the button of a row that has a label, or else a new one, which calls action when it is pressed.
+function buttonIn(row, label, action) {
+  const onclick = (event) => isStrayClick(event) || act(event.currentTarget, action);
+  return [...row.children].find((one) => one.dataset.label === label) ??
+    element("button", { type: "button", "data-group": row.dataset.group, "data-label": label, onclick }, label);
+}
+
+// isStrayClick reports whether a click belongs to a double click that began on another button. After a click on
+// "crash", for example, "start" is under the pointer. Quick clicks on one and the same button all count.
+const isStrayClick = (event) => event.detail > 1 && event.currentTarget !== play.pressedButton;
+
+// act runs the action of a button. In a narrow window, the state above the buttons changes its height with each
+// command, so act scrolls the page to keep the button under the pointer.
+async function act(button, action) {
+  play.pressedButton = button;
+  const top = byID("buttons").getBoundingClientRect().top;
+  await action();
+  scrollBy(0, byID("buttons").getBoundingClientRect().top - top);
+}
+
+// pressLabelled adds the command that a button stands for now. The cluster may have changed the time and the offsets
+// since the button was drawn.
+function pressLabelled(name, label) {
+  const lineIn = (group) => group.name === name && group.buttons.find((button) => button.label === label)?.line;
+  return pressIf(lineIn, timeShown() + pause());
 }
 
 // modeButtons slow down or stop a broker that has an automatic command (group.runs), such as a follower's fetch.
-function modeButtons(group) {
+function modeButtons(row, group) {
   if (!group.runs && !play.modes[group.name]) return [];
-  const mode = play.modes[group.name] || "live";
-  return [["live", "run"], ["slow", "slow down"], ["stopped", "stop"]].map(([to, label]) =>
-    element("button", {
-      type: "button", class: "mode", "aria-pressed": mode === to, "data-group": group.name, "data-label": label,
-      onclick: () => { play.modes[group.name] = to; drawButtons(); },
-    }, label));
+  return [["live", "run"], ["slow", "slow down"], ["stopped", "stop"]].map(([mode, label]) => {
+    const button = buttonIn(row, label, () => setMode(group.name, mode));
+    button.className = "mode";
+    button.setAttribute("aria-pressed", mode === (play.modes[group.name] || "live"));
+    return button;
+  });
+}
+
+function setMode(name, mode) {
+  play.modes[name] = mode;
+  drawButtons();
 }
 
 // tick advances the running cluster by one step. Each live broker sends its automatic command, and each slow
@@ -120,9 +163,15 @@ async function pressIf(line, time) {
   if (found) await press(`t=${time} ${found}`);
 }
 
+// tickUnlessHeld makes the cluster wait while a button or link is held down. A tick could move or replace it, and the
+// click would then be lost.
+function tickUnlessHeld() {
+  if (!document.querySelector("button:active, a:active")) return tick();
+}
+
 function setRunning(isRunning) {
   clearInterval(play.ticking);
-  play.ticking = isRunning ? setInterval(tick, 900) : null;
+  play.ticking = isRunning ? setInterval(tickUnlessHeld, 900) : null;
   byID("run").setAttribute("aria-pressed", isRunning);
   byID("run").textContent = isRunning ? "pause the cluster" : "let the cluster run";
 }

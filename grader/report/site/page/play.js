@@ -9,8 +9,10 @@ const play = {
   at: 0,
   report: null, // the parameters of a report's link
   offered: null, // the trace that showDifference has opened last
-  modes: {},
+  saved: null, // the trace as it was last loaded or saved
+  modes: {}, // "live", "slow" or "stopped", by the name of a broker's group of buttons
   ticking: null,
+  pressedButton: null, // the one of #buttons that was pressed last
 };
 
 const idOf = (name) => name.split("/")[0];
@@ -28,8 +30,15 @@ async function openAddress() {
   play.mistakes = (given.get("mistakes") || "").split(",").filter(Boolean);
   play.report = given.has("verdict") ? given : null;
   const scene = play.track.scenes[0];
-  await (given.has("trace") ? load(given.get("trace"), countIn(given, "step")) : load(scene.trace, scene.step));
+  if (!given.has("trace")) return load(scene.trace, scene.step);
+  return load(given.get("trace"), countIn(given, "step"), modesIn(given));
 }
+
+// An address names the brokers that have these modes, as in "stopped=broker+7". All others are live.
+const savedModes = ["slow", "stopped"];
+
+const modesIn = (given) =>
+  Object.fromEntries(savedModes.flatMap((mode) => given.getAll(mode).map((name) => [name, mode])));
 
 // saveState stores what the page shows, and returns it as the fragment of an address.
 function saveState() {
@@ -38,8 +47,13 @@ function saveState() {
   parts.set("mistakes", play.mistakes.join(","));
   parts.set("step", play.at);
   if (byID("trace").value === play.offered) parts.set("offered", "");
+  for (const mode of savedModes) parts.delete(mode);
+  for (const [name, mode] of Object.entries(play.modes)) {
+    if (savedModes.includes(mode)) parts.append(mode, name);
+  }
   parts.set("trace", byID("trace").value);
   store(String(parts), play.track.id);
+  saveOwnTrace("#" + parts);
   return "#" + parts;
 }
 
@@ -52,10 +66,12 @@ function remember() {
 }
 
 // load replaces the trace, and stops the cluster that ran on the old one.
-function load(text, at) {
+function load(text, at, modes = {}) {
   setRunning(false);
-  play.modes = {};
+  play.modes = modes;
   byID("trace").value = text;
+  play.saved = byID("trace").value;
+  drawOwnTraces();
   return replay(at);
 }
 
