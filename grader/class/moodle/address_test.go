@@ -29,6 +29,7 @@ func TestParseAddress(t *testing.T) {
 		"a course":           {text: "https://example.edu/course/view.php?id=7"},
 		"without an id":      {text: "https://example.edu" + page},
 		"with the id 0":      {text: "https://example.edu" + page + "?id=0"},
+		"with a huge id":     {text: "https://example.edu" + page + "?id=99999999999999999999"},
 		"without a host":     {text: "https://" + page + "?id=7"},
 		"leaves its folder":  {text: "https://example.edu/a/.." + page + "?id=7"},
 		"is not any address": {text: "https://%"},
@@ -57,10 +58,14 @@ func TestTheTokenStaysInTheSite(t *testing.T) {
 		"https://example.edu/moodle/../~eve/a.php":                       false,
 		"https://example.edu/moodle/%2e%2e/~eve/a.php":                   false,
 		"/moodle/a.c": false,
+		"https://%":   false,
 	} {
 		if got := isOfSite("https://example.edu/moodle", address); got != want {
 			t.Errorf("%s: got %t", address, got)
 		}
+	}
+	if isOfSite("https://localhost", "http://localhost/a.c") {
+		t.Error("the token may go to another server of the same machine")
 	}
 	if isOfSite("http://example.edu", "http://example.edu/a.c") {
 		t.Error("the token may go to a site that is not encrypted")

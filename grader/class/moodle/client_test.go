@@ -67,6 +67,8 @@ func TestErrorsOfARead(t *testing.T) {
 		"a firewall":             {[]cannedReply{{status: 403, body: "<html>"}}, ErrRefused, 1},
 		"a redirect":             {[]cannedReply{{status: 307, location: "/other?" + testToken}}, ErrOtherSite, 1},
 		"a short outage":         {[]cannedReply{{status: 503}, {status: 429}, {}, warning("3")}, nil, 4},
+		"a proxy's timeout":      {[]cannedReply{{status: 408}, warning("3")}, nil, 2},
+		"a proxy's empty reply":  {[]cannedReply{{status: 204}}, ErrRefused, 1},
 		"a long outage":          {[]cannedReply{{status: 503}}, ErrConnection, 5},
 		"a page in place of one": {[]cannedReply{{body: "<html>"}}, ErrBadReply, 5},
 	} {
@@ -88,8 +90,9 @@ func TestAWriteIsNeverRepeated(t *testing.T) {
 	for reply, want := range map[cannedReply]error{
 		{body: "[]"}: nil,
 		{body: `[{"warningcode":"couldnotsavegrade"}]`}: ErrNotSaved,
-		{status: 503}: ErrConnection,
-		{}:            ErrBadReply,
+		{body: `[{"item":"cut off"},`}:                  ErrBadReply,
+		{status: 503}:                                   ErrConnection,
+		{}:                                              ErrBadReply,
 	} {
 		client, requests := serve(t, reply)
 		err := client.SubmitGradingForm(t.Context(), Assignment{}, GradingForm{})
@@ -116,6 +119,7 @@ func TestDownloadChecksTheFile(t *testing.T) {
 		"removed since": {"int a;", cannedReply{status: 404, body: `{"errorcode":"filenotfound"}`},
 			ErrFileChanged},
 		"an error of its size": {errorText, cannedReply{body: errorText}, ErrToken},
+		"begins like an error": {errorText + "\nint a;", cannedReply{body: errorText + "\nint a;"}, nil},
 		"looks like an error":  {errorText, cannedReply{body: errorText, etag: etag(errorText)}, nil},
 	} {
 		t.Run(name, func(t *testing.T) {

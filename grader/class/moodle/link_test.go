@@ -32,6 +32,14 @@ func TestALinkGivesItsTokenOnlyForItsSiteAndPassport(t *testing.T) {
 	})
 }
 
+func TestALinkThatWasCopiedInPartGivesNoToken(t *testing.T) {
+	link := linkOf(signature + ":::" + testToken)
+	site := PublicConfig{WWWRoot: "https://moodle.example.edu"}
+	if token, ok := site.TokenInLink(link[:len(link)-5], "123"); ok {
+		t.Errorf("got the token %q", token)
+	}
+}
+
 func FuzzTokenInLink(f *testing.F) {
 	for _, seed := range []string{"", "://token=%", linkOf(signature), linkOf(signature + ":::abc")} {
 		f.Add(seed)
