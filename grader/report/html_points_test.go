@@ -24,8 +24,10 @@ func TestTheArithmeticOfADeductionAddsUp(t *testing.T) {
 		{"rounded", 9003, 1002, "18.01 measured - 2.01 deducted = <strong>16</strong> points. The deduction differs"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			measured := result.Result{Track: "isr", Program: "a.py", Score: test.measured, MaxScore: result.Hundred}
-			measured.Stages = []result.StageResult{{ID: "all", Score: test.measured, MaxScore: result.Hundred}}
+			measured := result.Result{
+				Track: "isr", Program: "a.py", Score: test.measured, MaxScore: result.Hundred,
+				Stages: []result.StageResult{{ID: "all", Score: test.measured, MaxScore: result.Hundred}},
+			}
 			deduction := decision.Adjustment{Deduct: &test.deduct, Note: "late"}
 			a := deduction.Apply(assessment.Assessment{Result: measured}, result.Total(2000))
 			page := render(t, func(w *strings.Builder) error {
