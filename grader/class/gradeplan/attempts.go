@@ -37,10 +37,11 @@ func (it *Item) keepsEarlierGrade() bool {
 }
 
 // isArrivalUnknown reports whether a grade was written into a reopened attempt, and the platform may still show that
-// attempt: with its version written in another way, or with work that was handed in since.
+// attempt: with its version written in another way, or with work that was handed in since. The student must have a
+// [Item.gradeOfEarlierAttempt].
 func (p *planner) isArrivalUnknown(it *Item) bool {
 	earlier := it.gradeOfEarlierAttempt()
-	if earlier == nil || earlier.Attempt == "" {
+	if earlier.Attempt == "" {
 		return false
 	}
 	return !it.Status.IsReopened || p.Features.MayBeSameVersion(earlier.Attempt, it.Version)

@@ -36,6 +36,9 @@ func TestAnotherMaximumNeedsScale(t *testing.T) {
 	if _, err := (situation{max: 2000}).tryPlan(); !errors.As(err, new(*gradeplan.MaximumError)) {
 		t.Errorf("the error is %v; want one about the maximum", err)
 	}
+	if _, err := (situation{withoutPoints: true, scale: true}).tryPlan(); err == nil {
+		t.Error("results without any points were converted")
+	}
 	if got := (situation{max: 2000, scale: true}).written(t); got != "16" {
 		t.Errorf("80 of 100 became %q of 20; want 16", got)
 	}
@@ -52,6 +55,28 @@ func TestABonusIsWrittenUnlessThePlatformEnforcesItsMaximum(t *testing.T) {
 	} {
 		if got := test.given.written(t); got != test.want {
 			t.Errorf("%s points: wrote %q, want %q", test.given.score, got, test.want)
+		}
+	}
+}
+
+func TestAllIncludesAnOutdatedRowOnlyIfItIsNamedToo(t *testing.T) {
+	for _, isNamed := range []bool{false, true} {
+		given := situation{cell: "95", outdated: true, replace: isNamed}
+		if got := given.plan(t).Items[0].IsPartOfAll; got != isNamed {
+			t.Errorf("named %t: got %t", isNamed, got)
+		}
+	}
+}
+
+func TestWhenARefusedReplacementIsNotAboutUndonePoints(t *testing.T) {
+	for name, given := range map[string]situation{
+		"the cell is empty":        {absent: true, base: []string{""}},
+		"the work awaits its turn": {ungraded: true, cell: "70", base: []string{"70"}},
+	} {
+		given.hadPoints, given.replace = true, true
+		_, err := given.tryPlan()
+		if refusal, ok := errors.AsType[*gradeplan.ReplaceError](err); !ok || refusal.Undone != gradeplan.NotUndone {
+			t.Errorf("%s: got %+v", name, refusal)
 		}
 	}
 }

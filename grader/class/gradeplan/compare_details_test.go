@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/gradeplan"
 	"isrgrade/grader/class/planreport"
 )
 
@@ -13,6 +14,7 @@ func first(r planreport.Report) planreport.Difference {
 }
 
 func TestWhenADifferenceOffersToSetPoints(t *testing.T) {
+	var inTime gradeplan.Status
 	for _, test := range []struct {
 		name  string
 		given situation
@@ -26,6 +28,9 @@ func TestWhenADifferenceOffersToSetPoints(t *testing.T) {
 		{"a negative typed grade", situation{cell: "-5", base: []string{"80"}}, false},
 		{"an old grade", situation{cell: "70", base: []string{"70"}, verify: true}, false},
 		{"a grade in the first sheet", situation{cell: "70", verify: true}, true},
+		{"an overridden grade that is shown", situation{cell: "95", locked: true, showsLocked: true}, true},
+		{"a locked cell, which may hide another grade", situation{cell: "95", locked: true}, false},
+		{"the platform has formed the group", situation{cell: "95", base: []string{"80"}, bo: &inTime}, false},
 		{"an accepted word", situation{cell: "ill", accept: true}, false},
 		{"the cell has the stale score", situation{cell: "80", held: true, accept: true}, false},
 		{"two submissions", situation{cell: "95", others: byEmail(7000), accept: true}, false},
@@ -95,6 +100,10 @@ func TestWhenADifferenceSuggestsADoubleLatePenalty(t *testing.T) {
 		{
 			"only the sheet says that the work is late",
 			situation{showsWork: true, lateOnPlatform: true, deducted: true, cell: "70", base: []string{"80"}}, true,
+		},
+		{
+			"it says so for only one member of the group",
+			situation{lateOnPlatform: true, bo: new(gradeplan.Status), deducted: true, cell: "70"}, true,
 		},
 		{"a lowered grade is accepted", situation{late: true, deducted: true, cell: "70", accept: true}, true},
 		{"an old grade", situation{late: true, deducted: true, cell: "70", base: []string{"70"}, verify: true}, false},
@@ -191,5 +200,56 @@ func TestWhenAGradeIsSaidToBeLeftOverFromASubmission(t *testing.T) {
 				t.Errorf("got %+v", d)
 			}
 		})
+	}
+}
+
+func TestAPlatformThatShowsItsPenaltyGetsNoWarning(t *testing.T) {
+	if warnings := (situation{late: true, deducted: true}).run(t).LateDeductions; warnings != nil {
+		t.Errorf("got %+v", warnings)
+	}
+}
+
+func TestWhyAGradeDiffers(t *testing.T) {
+	const agrees gradeplan.Reason = -1
+	sentZero, old := []string{"0", ""}, []string{"70"}
+	for name, test := range map[string]struct {
+		given situation
+		want  gradeplan.Reason
+	}{
+		"a locked cell has the score":    {situation{cell: "80", locked: true}, gradeplan.MayBeOverridden},
+		"the platform shows what counts": {situation{cell: "80", locked: true, showsLocked: true}, agrees},
+		"a locked cell has another":      {situation{cell: "95", locked: true}, gradeplan.Locked},
+		"the work is not graded":         {situation{ungraded: true}, gradeplan.NotGraded},
+		"another shard grades it":        {situation{ungraded: true, inOtherShard: true}, gradeplan.InOtherShard},
+		"an outdated row is verified":    {situation{outdated: true, verify: true}, gradeplan.NotWritten},
+		"set points were undone": {
+			situation{absent: true, hadPoints: true, cell: "70", base: old}, gradeplan.PointsUndone,
+		},
+		"a program has come since": {
+			situation{hadPoints: true, cell: "70", base: old, verify: true}, gradeplan.NotWritten,
+		},
+		"a colleague has typed others": {
+			situation{absent: true, hadPoints: true, cell: "60", base: old}, gradeplan.NoSubmission,
+		},
+		"a zero has not arrived": {situation{absent: true, base: sentZero, verify: true}, gradeplan.ZeroNotArrived},
+		"the sheet may be older": {situation{absent: true, base: sentZero}, agrees},
+		"the zero has arrived":   {situation{absent: true, base: sentZero, cell: "0", verify: true}, agrees},
+	} {
+		it := test.given.plan(t).Items[0]
+		got := it.Difference.Reason
+		if it.Outcome == gradeplan.Agrees {
+			got = agrees
+		}
+		if got != test.want {
+			t.Errorf("%s: got the reason %d, want %d", name, got, test.want)
+		}
+	}
+}
+
+func TestALostZeroIsNotAskedForOnceThereIsWork(t *testing.T) {
+	given := situation{graderFails: true, base: []string{"0", ""}, verify: true}
+	given.directory = answers{gradeplan.Match{Students: []int{0}}}
+	if d := first(given.run(t)); d.LacksZero {
+		t.Errorf("got %+v", d)
 	}
 }

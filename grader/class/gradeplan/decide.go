@@ -51,7 +51,7 @@ func (p *planner) dueGrade(it *Item) *result.Points {
 		return new(it.Scores[0])
 	}
 	switch {
-	case it.IsWaiting && p.class.InOtherShards[it.waitingID]:
+	case p.class.InOtherShards[it.waitingID]:
 		it.Obstacle = InOtherShard
 	case it.IsWaiting:
 		it.Obstacle = NotGraded

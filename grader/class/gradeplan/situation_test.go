@@ -26,6 +26,9 @@ type situation struct {
 	replaceAll, scale                          bool
 
 	// These fields are the platform, and what it says about Ann.
+	showsLocked, roster, noMax, ownDueDate        bool
+	bo                                            *gradeplan.Status   // If set, it is that of Bo, who is in Ann's group.
+	directory                                     gradeplan.Directory // By default, all work is Ann's.
 	showsWork, ownList                            bool
 	step                                          result.Points
 	cell, modified, extension                     string
@@ -39,6 +42,9 @@ type situation struct {
 	// These fields are what batch has found out about Ann.
 	score                                          result.Points           // If set, it replaces her 80 points.
 	others, ungradedOthers                         []assessment.Assessment // These are her further submissions.
+	newWork                                        []decision.Work
+	textNote                                       string // This is the note on her typed text.
+	inOtherShard, withoutPoints                    bool
 	members                                        []string
 	absent, gone, typedText, ungraded, graderFails bool
 	pointsSet, noPath, late, held                  bool
@@ -49,6 +55,7 @@ type situation struct {
 	writtenInto string   // This is the version of the attempt into which base[0] was written.
 
 	accepted, lastAccepted                                  *uploaded.Acceptance
+	rosterZero                                              bool
 	wasFilled, wasReopened, repeated, newerFiles, hadPoints bool
 }
 
@@ -60,6 +67,13 @@ func (onlyAnn) Match(work gradeplan.Authorship) []gradeplan.Match {
 }
 
 func (onlyAnn) Find(students.Person) ([]int, bool) { return []int{0}, true }
+
+// answers is a directory that says the same about all work. It knows a person only by a similar name.
+type answers struct{ match gradeplan.Match }
+
+func (a answers) Match(gradeplan.Authorship) []gradeplan.Match { return []gradeplan.Match{a.match} }
+
+func (answers) Find(students.Person) ([]int, bool) { return []int{0}, false }
 
 func (s situation) plan(t *testing.T) gradeplan.Plan {
 	t.Helper()
@@ -73,9 +87,19 @@ func (s situation) plan(t *testing.T) gradeplan.Plan {
 func (s situation) tryPlan() (gradeplan.Plan, error) {
 	a := gradeplan.Assignment{Students: []gradeplan.Student{s.ann()}, Directory: onlyAnn{}}
 	a.Max = cmp.Or(s.max, result.Hundred)
+	if s.noMax {
+		a.Max = 0
+	}
+	if s.bo != nil {
+		a.Students = append(a.Students, gradeplan.Student{Ref: uploaded.Row{Keys: []string{"6"}}, Status: *s.bo})
+		a.Directory = answers{match: gradeplan.Match{Students: []int{0, 1}}}
+	}
+	if s.directory != nil {
+		a.Directory = s.directory
+	}
 	a.Features = gradeplan.Features{
 		ShowsWork: s.showsWork, HidesPenalty: s.showsWork, IsOwnList: s.ownList, EnforcesMax: s.enforcesMax,
-		MayBeSameVersion: uploaded.MayBeSameDate,
+		MayBeSameVersion: uploaded.MayBeSameDate, ShowsLockedGrades: s.showsLocked, IsRoster: s.roster,
 	}
 	history := gradeplan.History{Rows: uploaded.Rows{s.knownRow()}, WasWritten: s.wasFilled}
 	history.HadPoints = map[string]bool{"5": s.hadPoints}
@@ -95,7 +119,7 @@ func (s situation) tryPlan() (gradeplan.Plan, error) {
 // run returns the plan in words.
 func (s situation) run(t *testing.T) planreport.Report {
 	t.Helper()
-	terms := planreport.Terms{Number: result.Points.String, Students: []planreport.Shown{{Grade: s.cell}}}
+	terms := planreport.Terms{Number: result.Points.String, Students: []planreport.Shown{{Grade: s.cell}, {}}}
 	return planreport.New(s.plan(t), terms)
 }
 
@@ -115,11 +139,13 @@ func (s situation) ann() gradeplan.Student {
 	}
 	ann.Status = gradeplan.Status{
 		HasNothing: s.showsWork && !s.handedIn, IsHandedIn: s.handedIn, MayHandIn: s.mayHandIn,
-		IsReopened: s.reopened, IsLate: s.lateOnPlatform, HasEarlierGrade: s.earlierGrade,
+		HasOwnDueDate: s.ownDueDate,
+		IsReopened:    s.reopened, IsLate: s.lateOnPlatform, HasEarlierGrade: s.earlierGrade,
 		NeedsGrade: s.cell == "Needs Grading", HasExtension: s.extension != "", HasChangedWork: s.changedWork,
 	}
 	ann.Grade = gradeOf(strings.TrimPrefix(s.cell, "Needs Grading"))
 	ann.Grade.Step = s.step
+	ann.Grade.Max = cmp.Or(s.max, result.Hundred)
 	if s.reopened {
 		ann.Version = friday
 		ann.Ref.Submission.IsReopened = true
@@ -129,11 +155,13 @@ func (s situation) ann() gradeplan.Student {
 
 func (s situation) class(known uploaded.Rows) gradeplan.ClassWork {
 	class := gradeplan.ClassWork{Results: s.results(), Ungraded: studentsOf(s.ungradedOthers)}
+	class.NewWork = s.newWork
+	class.InOtherShards = map[string]bool{"5": s.inOtherShard}
 	if s.ungraded {
 		class.Ungraded, class.Results = studentsOf(class.Results), nil
 	}
 	if s.typedText {
-		class.NoProgram = []students.Person{{ID: "5", Name: "Ann Ash"}}
+		class.NoProgram = []students.Person{{ID: "5", Name: "Ann Ash", Note: s.textNote}}
 	}
 	if s.gone {
 		class.Gone = []students.Person{{ID: "5", Name: "Ann Ash"}}
@@ -158,6 +186,9 @@ func (s situation) results() []assessment.Assessment {
 	}
 	r := resultOf("5", cmp.Or(s.score, 8000))
 	r.PointsSet, r.Members = s.pointsSet, s.members
+	if s.withoutPoints {
+		r.MaxScore = 0
+	}
 	if s.graderFails {
 		r.Verdict = result.JudgeError
 	}
@@ -175,7 +206,7 @@ func (s situation) results() []assessment.Assessment {
 
 func (s situation) knownRow() uploaded.Row {
 	known := uploaded.Row{Keys: []string{"5"}, IsRepeated: s.repeated, Accepted: s.accepted,
-		LastAccepted: s.lastAccepted}
+		LastAccepted: s.lastAccepted, HasRosterZero: s.rosterZero}
 	known.Submission = uploaded.SubmissionState{IsReopened: s.wasReopened, IsNewer: s.newerFiles}
 	for _, cell := range s.base {
 		points, isExternal := strings.CutPrefix(cell, "external ")

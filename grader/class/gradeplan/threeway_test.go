@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/gradeplan"
 	"isrgrade/grader/class/uploaded"
 )
 
@@ -39,6 +40,8 @@ func TestWhatFillRemembers(t *testing.T) {
 		{"fill sees the score", situation{base: []string{"80", "70"}, cell: "80", accept: true}, "80 70"},
 		{"the first sheet has the score", situation{cell: "80"}, "external 80"},
 		{"the score was typed", situation{base: []string{"70"}, cell: "80"}, "external 80"},
+		{"the cell has one of two scores", situation{others: byEmail(7000), cell: "70", verify: true}, "-"},
+		{"the grade was converted", situation{base: []string{"80"}, cell: "16", max: 2000, scale: true}, "16"},
 		{"an excused student", situation{base: []string{"70"}, cell: "EX", verify: true}, "70"},
 		{"a typed grade", situation{base: []string{"80"}, cell: "95", verify: true}, "80"},
 		{"the first sheet is verified", situation{cell: "70", verify: true}, "-"},
@@ -134,5 +137,28 @@ func TestWhenAReopenedRowIsRememberedAsGraded(t *testing.T) {
 				t.Errorf("has a grade: got %t, want %t", got, test.want)
 			}
 		})
+	}
+}
+
+func TestOnlyAZeroThatARosterGetsIsRemembered(t *testing.T) {
+	for name, test := range map[string]struct {
+		given situation
+		want  bool
+	}{
+		"a zero in a roster":   {situation{roster: true, absent: true, zeroMissing: true}, true},
+		"a zero on a platform": {situation{absent: true, zeroMissing: true}, false},
+		"a score":              {situation{roster: true}, false},
+		"no zero is asked for": {situation{roster: true, absent: true}, false},
+	} {
+		if got := test.given.plan(t).Items[0].Next.HasRosterZero; got != test.want {
+			t.Errorf("%s: got %t", name, got)
+		}
+	}
+}
+
+func TestAGradeThatIsTypedForAStudentWithoutAScoreIsNoConflict(t *testing.T) {
+	given := situation{absent: true, cell: "95", base: []string{"70"}}
+	if got := given.plan(t).Items[0].State; got != gradeplan.TheirsChanged {
+		t.Errorf("got the state %d", got)
 	}
 }

@@ -39,6 +39,13 @@ func TestWhatFollowsWithoutASubmission(t *testing.T) {
 		"an extension": {
 			situation{showsWork: true, extension: "extension"}, facts{needsAttention: true, hasMoreTime: true},
 		},
+		"an own due date": {
+			situation{showsWork: true, ownDueDate: true, mayHandIn: true},
+			facts{needsAttention: true, hasMoreTime: true},
+		},
+		"verify repeats no zero of an own list": {
+			situation{ownList: true, rosterZero: true, verify: true}, facts{needsAttention: true, canZero: true},
+		},
 		"an extension and work": {
 			situation{showsWork: true, extension: "extension", handedIn: true}, facts{needsAttention: true},
 		},

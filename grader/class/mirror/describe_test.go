@@ -72,7 +72,7 @@ func TestWhatIsSaidOfAStudent(t *testing.T) {
 			} else {
 				got.late = d.Submissions[0].Late
 			}
-			if got != c.want {
+			if got != c.want || (d.Gaps.MayBeLate != nil) != (c.want.mayBeLate != "") {
 				t.Errorf("got %+v; want %+v", got, c.want)
 			}
 		})
@@ -172,6 +172,10 @@ func TestFilesAreLinkedByNumberOrNotAtAll(t *testing.T) {
 		"another's worksheet":     {teams, students.Student{ID: "2", Program: "Red_2" + file}, "77", false},
 		"an unknown group":        {teams, students.Student{ID: "9", Program: "Red_9" + file}, "", false},
 		"another section's group": {setting{true, true}, students.Student{ID: "3", Program: "Blue_3" + file}, "", true},
+		"the default group in German": {
+			teams, students.Student{ID: "Default group", Program: "Standard" + file}, "", true,
+		},
+		"a plain file in a section": {setting{true, true}, students.Student{ID: "u5", Program: "u5.c"}, "", false},
 		"the default group": {teams, students.Student{ID: "Default group", Program: "Default group" + file}, "",
 			true},
 	} {

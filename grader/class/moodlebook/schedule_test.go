@@ -1,12 +1,14 @@
 package moodlebook
 
 import (
+	"fmt"
 	"testing"
 	"time"
 
 	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/gradeplan"
 	"isrgrade/grader/class/moodle"
+	"isrgrade/grader/class/pages"
 	"isrgrade/grader/result"
 )
 
@@ -116,6 +118,102 @@ func TestWhenAWriteHasArrived(t *testing.T) {
 	} {
 		w := Write{Grade: points(80), students: []*student{test.given.student(t)}}
 		if got := bookOf(moodle.Assignment{}).hasArrived(w, draft{}); got != test.want {
+			t.Errorf("%s: got %t", test.situation, got)
+		}
+	}
+}
+
+func TestWhatElseKeepsAGroupFromSharingAForm(t *testing.T) {
+	teams := moodle.Assignment{TeamSubmission: true}
+	workflow := moodle.Assignment{TeamSubmission: true, MarkingWorkflow: true}
+	marking, review := record{workflow: "inmarking"}, record{workflow: "inreview"}
+	saved := record{workflow: "inmarking", attempts: []attempt{{withFile, ""}}}
+	for _, test := range []struct {
+		situation       string
+		settings        moodle.Assignment
+		members         []record
+		isPartial, want bool
+	}{
+		{"the members are in one state", workflow, []record{marking, marking}, false, true},
+		{"they are not", workflow, []record{marking, review}, false, false},
+		{"there is no workflow", teams, []record{marking, review}, false, true},
+		{"a colleague may have added a file", workflow, []record{marking, saved}, false, false},
+		{"the same for a group of one", workflow, []record{saved}, false, true},
+		{"the teacher may not see all members", teams, []record{marking}, true, false},
+		{"there are no groups", moodle.Assignment{}, []record{marking}, true, true},
+	} {
+		b := bookOf(test.settings)
+		b.Live.IsPartial = test.isPartial
+		for _, member := range test.members {
+			b.students = append(b.students, member.student(t))
+		}
+		if got := b.canWriteOnce(b.students); got != test.want {
+			t.Errorf("%s: got %t", test.situation, got)
+		}
+	}
+}
+
+func TestOnlyAGroupsAssignmentIsWrittenByGroups(t *testing.T) {
+	for isTeam, want := range map[bool]string{true: "[[0 2] [1]]", false: "[[0] [1] [2]]"} {
+		b := bookOf(moodle.Assignment{TeamSubmission: isTeam})
+		for _, group := range []int64{7, 8, 7} {
+			b.students = append(b.students, &student{Student: moodle.Student{GroupID: group}})
+		}
+		if got := fmt.Sprint(b.units()); got != want {
+			t.Errorf("with groups %t: got %s, want %s", isTeam, got, want)
+		}
+	}
+}
+
+func TestWhenAPageIsSentWithoutAGrade(t *testing.T) {
+	const takesFiles = `{"configs": [{"plugin": "file", "subtype": "assignfeedback", "name": "enabled", "value": "1"}]}`
+	graded, reopened := []attempt{{withFile, "80"}}, []attempt{{withFile, "80"}, {noWork, ""}}
+	for _, test := range []struct {
+		situation, method, sent string
+		attempts                []attempt
+		hasScore, isLocked      bool
+		want                    bool
+	}{
+		{"the page has changed", "manual", "old", graded, true, false, true},
+		{"it has not", "manual", "new", graded, true, false, false},
+		{"the grade is not the score", "manual", "old", graded, false, false, false},
+		{"the grade is locked", "manual", "old", graded, true, true, false},
+		{"saving would open an attempt", "automatic", "old", graded, true, false, false},
+		{"the page is for an earlier attempt", "automatic", "old", reopened, true, false, true},
+	} {
+		settings := decoded[moodle.Assignment](t, takesFiles)
+		settings.AttemptReopenMethod, settings.MaxAttempts = test.method, -1
+		s := record{attempts: test.attempts, gradebook: "80", isOverridden: test.isLocked}.student(t)
+		b := bookOf(settings, s)
+		b.Pages = map[string]pages.Page{"u5": {Digest: "new"}}
+		b.Log.Receipts = map[int64]Receipt{s.UserID: {Page: test.sent}}
+		it := gradeplan.Item{Student: s.forPlan(settings), HasScore: test.hasScore, IDs: []string{"u5"}}
+		it.Results = []assessment.Assessment{{ID: "u5"}}
+		w := b.pageAlone(new(Result), Write{Items: []gradeplan.Item{it}, students: b.students})
+		if got := w.Page != nil; got != test.want {
+			t.Errorf("%s: got %t", test.situation, got)
+		}
+	}
+}
+
+func TestWhatDropsAWriteThatWasPlanned(t *testing.T) {
+	planned := record{attempts: []attempt{{withFile, ""}}}
+	reopened := record{attempts: []attempt{{withFile, ""}, {noWork, ""}}}
+	for _, test := range []struct {
+		situation string
+		now       record
+		grade     *result.Points
+		want      bool
+	}{
+		{"nothing has happened", planned, points(80), false},
+		{"a colleague has given a grade", record{attempts: []attempt{{withFile, "70"}}}, points(80), true},
+		{"the attempt was reopened", reopened, points(80), true},
+		{"that does not matter to a page", reopened, nil, false},
+	} {
+		b := bookOf(moodle.Assignment{}, test.now.student(t))
+		items := []gradeplan.Item{{Student: planned.student(t).forPlan(b.Live.Assignment)}}
+		w := Write{Items: items, Grade: test.grade, students: b.students}
+		if got := b.isOutdated(w, draft{}); got != test.want {
 			t.Errorf("%s: got %t", test.situation, got)
 		}
 	}

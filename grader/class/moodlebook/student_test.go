@@ -249,3 +249,47 @@ func TestWhenAFeedbackFileMayBeUnseen(t *testing.T) {
 		}
 	}
 }
+
+func TestWhoseGradeIsLookedUpInTheGradebook(t *testing.T) {
+	missing := new(gradeplan.Missing)
+	for _, test := range []struct {
+		situation, grade string
+		item             gradeplan.Item
+		want             bool
+	}{
+		{"the grade is the score", "80", gradeplan.Item{HasScore: true}, true},
+		{"a zero for missing work", "0", gradeplan.Item{Missing: missing}, true},
+		{"missing work without a grade", "", gradeplan.Item{Missing: missing}, false},
+		{"a zero for a member of the staff", "0", gradeplan.Item{}, false},
+		{"it is listed already", "80", gradeplan.Item{HasScore: true, Outcome: gradeplan.Differs}, false},
+		{"it was accepted", "80", gradeplan.Item{HasScore: true, IsAccepted: true}, false},
+	} {
+		b := bookOf(moodle.Assignment{MaxGrade: 100}, record{attempts: []attempt{{noWork, test.grade}}}.student(t))
+		test.item.Student = b.students[0].forPlan(b.Live.Assignment)
+		r := Result{Plan: gradeplan.Plan{Items: []gradeplan.Item{test.item}}}
+		if b.checkArrival(&r); r.HasArrived() == test.want {
+			t.Errorf("%s: got the notes %v for an empty gradebook", test.situation, r.Arrival)
+		}
+	}
+}
+
+func TestWhenAnotherStudentsDueDateForbidsAZero(t *testing.T) {
+	for _, test := range []struct {
+		situation, work, whyNoZero string
+		group                      int64
+		isTeam, want               bool
+	}{
+		{"a member has more time", noWork, "extension", 0, true, true},
+		{"no member has", noWork, "", 0, true, false},
+		{"a member of another group has", noWork, "extension", 7, true, false},
+		{"the group has handed in", withFile, "extension", 0, true, false},
+		{"there are no groups", noWork, "extension", 0, false, false},
+	} {
+		ada := record{attempts: []attempt{{work: test.work}}}.student(t)
+		ben := &student{Student: moodle.Student{GroupID: test.group}, whyNoOwnZero: test.whyNoZero}
+		why := bookOf(moodle.Assignment{TeamSubmission: test.isTeam}, ada, ben).whyNoZeroInGroup(ada)
+		if (why != "") != test.want {
+			t.Errorf("%s: got %q", test.situation, why)
+		}
+	}
+}
