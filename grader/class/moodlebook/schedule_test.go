@@ -157,7 +157,7 @@ func TestOnlyAGroupsAssignmentIsWrittenByGroups(t *testing.T) {
 	for isTeam, want := range map[bool]string{true: "[[0 2] [1]]", false: "[[0] [1] [2]]"} {
 		b := bookOf(moodle.Assignment{TeamSubmission: isTeam})
 		for _, group := range []int64{7, 8, 7} {
-			b.students = append(b.students, &student{Student: moodle.Student{GroupID: group}})
+			b.students = append(b.students, &student{GroupID: group})
 		}
 		if got := fmt.Sprint(b.units()); got != want {
 			t.Errorf("with groups %t: got %s, want %s", isTeam, got, want)
@@ -187,8 +187,8 @@ func TestWhenAPageIsSentWithoutAGrade(t *testing.T) {
 		b := bookOf(settings, s)
 		b.Pages = map[string]pages.Page{"u5": {Digest: "new"}}
 		b.Log.Receipts = map[int64]Receipt{s.UserID: {Page: test.sent}}
-		it := gradeplan.Item{Student: s.forPlan(settings), HasScore: test.hasScore, IDs: []string{"u5"}}
-		it.Results = []assessment.Assessment{{ID: "u5"}}
+		it := gradeplan.Item{Student: s.forPlan(settings), HasScore: test.hasScore, IDs: []string{"u5"},
+			Results: []assessment.Assessment{{ID: "u5"}}}
 		w := b.pageAlone(new(Result), Write{Items: []gradeplan.Item{it}, students: b.students})
 		if got := w.Page != nil; got != test.want {
 			t.Errorf("%s: got %t", test.situation, got)

@@ -181,7 +181,7 @@ func TestWhenAWorkflowMayRefuseACorrection(t *testing.T) {
 }
 
 func bookOf(settings moodle.Assignment, all ...*student) *Book {
-	return &Book{Input: Input{Live: &moodle.ClassState{Assignment: settings}, Log: new(Log)}, students: all}
+	return &Book{Live: &moodle.ClassState{Assignment: settings}, Log: new(Log), students: all}
 }
 
 func TestWhatIsSaidAboutTheGradebook(t *testing.T) {
@@ -212,8 +212,8 @@ func TestWhatIsSaidAboutTheGradebook(t *testing.T) {
 		{"less without a penalty", plain, record{attempts: graded, gradebook: "70"}, "late", GradebookDiffers},
 	} {
 		s := test.given.student(t)
-		it := gradeplan.Item{Student: s.forPlan(test.settings)}
-		it.Results = []assessment.Assessment{{Late: test.late}}
+		it := gradeplan.Item{Student: s.forPlan(test.settings),
+			Results: []assessment.Assessment{{Late: test.late}}}
 		got, isNoted := bookOf(test.settings, s).arrivalOf(s, it)
 		if !isNoted {
 			got = none
@@ -286,7 +286,7 @@ func TestWhenAnotherStudentsDueDateForbidsAZero(t *testing.T) {
 		{"there are no groups", noWork, "extension", 0, false, false},
 	} {
 		ada := record{attempts: []attempt{{work: test.work}}}.student(t)
-		ben := &student{Student: moodle.Student{GroupID: test.group}, whyNoOwnZero: test.whyNoZero}
+		ben := &student{GroupID: test.group, whyNoOwnZero: test.whyNoZero}
 		why := bookOf(moodle.Assignment{TeamSubmission: test.isTeam}, ada, ben).whyNoZeroInGroup(ada)
 		if (why != "") != test.want {
 			t.Errorf("%s: got %q", test.situation, why)

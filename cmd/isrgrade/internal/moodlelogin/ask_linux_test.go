@@ -14,6 +14,7 @@ import (
 	"golang.org/x/sys/unix"
 	"golang.org/x/term"
 
+	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/grader/class/moodle"
 	"isrgrade/internal/osfile"
@@ -24,6 +25,7 @@ import (
 type person struct {
 	keyboard, terminal *os.File
 	printed            strings.Builder
+	name               string // the answer to the question for the user name
 	// secret returns the answer to the question that is not shown, or "" to press Ctrl-C.
 	secret    func(printed string) string
 	interrupt func()
@@ -44,7 +46,7 @@ func newPerson(t *testing.T, secret func(string) string) *person {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = terminal.Close() })
-	return &person{keyboard: keyboard, terminal: terminal, secret: secret}
+	return &person{keyboard: keyboard, terminal: terminal, name: fakemoodle.Username, secret: secret}
 }
 
 func (p *person) echoes() bool {
@@ -55,7 +57,7 @@ func (p *person) echoes() bool {
 func (p *person) Write(text []byte) (int, error) {
 	p.printed.Write(text)
 	if strings.HasPrefix(string(text), "User name") {
-		fmt.Fprintln(p.keyboard, fakemoodle.Username)
+		fmt.Fprintln(p.keyboard, p.name)
 	}
 	if strings.Contains(string(text), "(not shown") {
 		go p.typeSecret(p.secret(p.printed.String()))
@@ -166,11 +168,36 @@ func TestSingleSignOnTakesOnlyTheLinkOfThisLogin(t *testing.T) {
 	}
 }
 
+func TestNoUserNameAsksForTheBrowserOnlyIfTheSiteOffersThat(t *testing.T) {
+	site := newSite(t, fakemoodle.Settings{})
+	for _, test := range []struct {
+		name      string
+		providers int
+		want      string // in the error
+	}{
+		{"", 1, "not the link"},
+		{"", 0, "no user name"},
+		{fakemoodle.Username, 1, "user name and password"},
+	} {
+		user := newPerson(t, typing("wrong"))
+		user.name = test.name
+		public := moodle.PublicConfig{IdentityProviders: make([]struct{}, test.providers)}
+		_, err := askForToken(t.Context(), &console.Console{Stdin: user.terminal, Stderr: user}, site.URL, public)
+		if !strings.Contains(fmt.Sprint(err), test.want) {
+			t.Errorf("%+v: got %v", test, err)
+		}
+	}
+}
+
 func TestATokenAmongTheSystemsFilesCannotBeHidden(t *testing.T) {
 	for folder, want := range map[string]bool{"/usr/home/tess/.config": false, "/home/tess/.config": true} {
 		t.Setenv("XDG_CONFIG_HOME", folder)
 		if got := canHide(); got != want {
 			t.Errorf("%s: canHide() = %t, want %t", folder, got, want)
 		}
+	}
+	t.Setenv("XDG_CONFIG_HOME", "/usr/bin/env/config") // Nothing can be written below a file.
+	if !exposesToken(config.Config{Confine: "full"}) || !strings.Contains(keep("site", "token", false), "could read") {
+		t.Error("a token would be stored there")
 	}
 }

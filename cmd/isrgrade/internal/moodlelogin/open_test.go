@@ -1,6 +1,7 @@
 package moodlelogin
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"strings"
@@ -92,7 +93,7 @@ func TestAStoredTokenGoesOnlyToItsOwnSite(t *testing.T) {
 func TestADamagedFileCountsAsNoLogin(t *testing.T) {
 	path := newUser(t)
 	store(t, "site", "token")
-	for _, text := range []string{"", "null", "[1]", `{"site": 1}`, `{"site": "tok`} {
+	for _, text := range []string{"", "null", "[1]", `{"site": 1}`, `{"site": "tok`, `{"site": "token",`} {
 		if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
 			t.Fatal(err)
 		}
@@ -122,6 +123,7 @@ func TestNoSubmissionRunsThatCouldReadAStoredToken(t *testing.T) {
 		{"restricted", "restricted", nil, false},
 		{"another folder may be read", "auto", []string{folder + "-other"}, false},
 		{"limits", "limits", nil, true},
+		{"an unknown level", "ful", nil, true},
 		{"none", "none", nil, true},
 		{"the file may be read", "auto", []string{path}, true},
 		{"a folder above it may be read", "auto", []string{t.TempDir(), filepath.Dir(folder)}, true},
@@ -138,5 +140,25 @@ func TestNoSubmissionRunsThatCouldReadAStoredToken(t *testing.T) {
 				t.Errorf("removed: %t, no new token stored: %t; want %t", removed, TargetOf(cfg).isExposed, want)
 			}
 		})
+	}
+}
+
+func TestWithoutAStoredTokenNothingIsRemoved(t *testing.T) {
+	newUser(t)
+	c, cfg := &console.Console{Stderr: t.Output()}, config.Config{Confine: "none"}
+	if err := Protect(c, cfg); err != nil {
+		t.Errorf("before any login: %v", err)
+	}
+	// Without a configuration folder, a file of that name in the current folder is not the user's login.
+	t.Chdir(t.TempDir())
+	for _, variable := range []string{"HOME", "XDG_CONFIG_HOME", "AppData"} {
+		t.Setenv(variable, "")
+	}
+	other := filepath.Join("isrgrade", tokensFile)
+	if err := errors.Join(os.Mkdir("isrgrade", 0o700), os.WriteFile(other, nil, 0o600), Protect(c, cfg)); err != nil {
+		t.Fatal(err)
+	}
+	if !osfile.Exists(other) || reachesTokens([]string{"."}) {
+		t.Errorf("%s is taken for the tokens", other)
 	}
 }
