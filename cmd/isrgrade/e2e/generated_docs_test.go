@@ -47,8 +47,8 @@ func TestIntegrationDocumentsShowTheHelpOfEachCommand(t *testing.T) {
 	}
 	add([]string{"isrgrade"}, rootcmd.New(&console.Console{}).VisibleCommands())
 	page, shared := cutSharedOptions(page)
-	const head = "# Commands\n\nThis is what `--help` prints for each command, except that the [shared options](#shared-options) " +
-		"are described once,\nat the end. `make golden` writes this page.\n"
+	const head = "# Commands\n\nThis is what `--help` prints for each command, except that the " +
+		"[shared options](#shared-options) are described once,\nat the end. `make golden` writes this page.\n"
 	checkGenerated(t, "docs/reference/commands.md", head+page+"\n## Shared options\n\n```text\n"+shared+"```\n")
 }
 
