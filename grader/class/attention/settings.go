@@ -34,7 +34,7 @@ func SettingsToCheck(m manifest.Manifest) []string {
 	}
 	for _, name := range names {
 		text := fmt.Sprintf(
-			"a run dropped %s without naming the setting; in %s, write %s to undo that, or %s to confirm it",
+			"a run dropped %s (perhaps by accident); in %s, write %s to undo that, or %s to confirm it",
 			name, file, inlineYAML(groups[name], m.Dropped), inlineYAML(groups[name], m.Values))
 		if slices.ContainsFunc(groups[name], isSecret) {
 			text += whereSecretIs

@@ -51,5 +51,8 @@ func firstFailure(r result.Result) (title, stage string) {
 	if failsAllRules && !failsOwn {
 		return prefix + "the all-rules cases", ""
 	}
+	if r.NextStage == "hidden" {
+		return prefix + "the hidden cases", r.NextStage
+	}
 	return prefix + r.NextStage, r.NextStage
 }

@@ -31,6 +31,14 @@ func TestAFaultThatShowsOnlyInAllRulesCasesBelongsToNoStage(t *testing.T) {
 	}
 }
 
+func TestAFaultThatShowsOnlyInHiddenCasesSaysSo(t *testing.T) {
+	var r result.Result
+	r.NextStage = "hidden"
+	if title, _ := firstFailure(r); title != "the program first goes wrong in the hidden cases" {
+		t.Errorf("got %q", title)
+	}
+}
+
 func TestOnlyAnUnexplainedFirstFindingIsTaggedWithItsStage(t *testing.T) {
 	const unknown = "the program prints a wrong reply of unknown cause"
 	unexplained, other := findings.Finding{Kind: findings.Unexplained}, findings.Finding{Title: "the program crashes"}

@@ -47,6 +47,13 @@ type ConfigFile struct {
 	Digest  string `json:"digest"`            // the digest of the content that was read
 	Changed bool   `json:"changed,omitempty"` // whether the file has been edited since it was last read
 	IsGone  bool   `json:"gone,omitempty"`    // whether it has been deleted since
+	// Settings is the digest of what the file sets, which a comment does not change. Releases before 3.0.0 lack it.
+	Settings string `json:"settings,omitempty"`
+}
+
+// HasSettingsOf reports whether the file sets the same as another, although its text may differ.
+func (f ConfigFile) HasSettingsOf(other ConfigFile) bool {
+	return f.Digest == other.Digest || f.Settings != "" && f.Settings == other.Settings
 }
 
 // DroppedSettings finds the settings that were probably changed by accident, and returns their earlier values by path.

@@ -41,8 +41,9 @@ func New(c *console.Console) *cli.Command {
 			"Gradescope, GitHub Classroom and Classroom 50 are recognized. " +
 			"Without DIR, batch downloads what is new from the Moodle assignment that the key moodle names. " +
 			"If a run is interrupted, run the same command again to continue. A run keeps the settings and flags " +
-			"of the last one, until you edit grading.yaml or give --config. Without that file, a first run adds the " +
-			"hidden cases of isrgrade init, unless a flag chooses the cases or --config is \"\".\n\n" +
+			"of the last one, until you change a key in grading.yaml or give --config. Without that file, " +
+			"a first run adds the hidden cases of isrgrade init, unless a flag chooses the cases " +
+			"or --config is \"\".\n\n" +
 			"Example: isrgrade batch submissions -o graded\n" +
 			"         isrgrade batch --roster class.csv submissions -o graded\n" +
 			"         isrgrade batch -o graded\n\n" +

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"slices"
 	"path/filepath"
 	"reflect"
 	"strconv"
@@ -96,7 +97,18 @@ func walk(table yamlfile.Value, prefix string, visit func(path string, value yam
 
 // File identifies the file that the configuration was loaded from.
 func (c Config) File() manifest.ConfigFile {
-	return manifest.ConfigFile{Path: Absolute(c.file.Name), Digest: digest(c.file)}
+	return manifest.ConfigFile{Path: Absolute(c.file.Name), Digest: digest(c.file), Settings: c.settingsDigest()}
+}
+
+// settingsDigest hashes the settings and the keys that name them, or returns "" if they cannot be printed. Neither has
+// the retired key "overrides", so deleting that does not end the flags that an output folder remembers.
+func (c Config) settingsDigest() string {
+	hash := sha256.New()
+	if err := c.Print(hash); err != nil {
+		return ""
+	}
+	fmt.Fprintln(hash, slices.Sorted(slices.Values(c.Named())))
+	return fmt.Sprintf("%x", hash.Sum(nil))
 }
 
 // Recheck reads again the settings file that an earlier run used, and returns last with Changed set if the file's content

@@ -64,7 +64,7 @@ func readLastRun(out string, state *class.StoredState, in config.Inputs) (config
 	settings.AllowRead = lists.Filter(settings.AllowRead, osfile.Exists)
 	settings = followAssignment(out, state, settings)
 	last.Settings = &settings
-	if read := LastFile(state); in.File != nil && in.File.IsFound() && in.File.File().Digest == read.Digest {
+	if read := LastFile(state); in.File != nil && in.File.IsFound() && in.File.File().HasSettingsOf(read) {
 		last.HasReadFile = read.IsGone || osfile.SameFile(read.Path, in.File.File().Path)
 	}
 	in.Last = last
