@@ -86,7 +86,8 @@ func TestOnlyTheNamesOfRecordsKeepTheirCase(t *testing.T) {
 		right  bool
 	}{
 		{"the exact answer", status(twoKeysStatus), true},
-		{"labels and states in lower case", status(strings.ReplaceAll(twoKeysStatus, "STATE=DOWN", "state=down")), true},
+		{"labels and states in lower case",
+			status(strings.ReplaceAll(twoKeysStatus, "STATE=DOWN", "state=down")), true},
 		{"swapped in a log", status(strings.Replace(twoKeysStatus, "0:key,Key", "0:Key,key", 1)), false},
 		{"swapped among the lost", status(strings.Replace(twoKeysStatus, "=key,Key", "=Key,key", 1)), false},
 		{"the answer to the producer", produced("produce=Key error=none offset=0"), true},

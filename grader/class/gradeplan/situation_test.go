@@ -27,7 +27,7 @@ type situation struct {
 
 	// These fields are the platform, and what it says about Ann.
 	showsLocked, roster, noMax, ownDueDate        bool
-	bo                                            *gradeplan.Status   // If set, it is that of Bo, who is in Ann's group.
+	bo                                            *gradeplan.Status   // If set, Bo is in Ann's group.
 	directory                                     gradeplan.Directory // By default, all work is Ann's.
 	showsWork, ownList                            bool
 	step                                          result.Points
