@@ -18,9 +18,9 @@ import (
 )
 
 var (
-	// documentLink matches a link to another document. Its groups are the link's text and the document's
-	// name without ".md".
-	documentLink = regexp.MustCompile(`\[([^\]]*)\]\((?:[^():]*/)?([^():/]*)\.md(?:#[^()]*)?\)`)
+	// documentLink matches a link to another document. Its groups are the link's text, the document's
+	// name without ".md", and the section.
+	documentLink = regexp.MustCompile(`\[([^\]]*)\]\((?:[^():]*/)?([^():/]*)\.md(?:#([^()]*))?\)`)
 	// command matches the start of a command line that takes --track and --dialect.
 	command = regexp.MustCompile("(?m)(?:^    |`)isrgrade (?:starter|check|cases|explain|expect|mistakes) ")
 )
@@ -43,20 +43,20 @@ func Markdown(track *cases.Track) ([]byte, error) {
 	}
 	text = documentLink.ReplaceAllStringFunc(text, func(link string) string {
 		groups := documentLink.FindStringSubmatch(link)
-		return replaceLink(groups[1], groups[2], track.ID)
+		return replaceLink(groups[1], groups[2], groups[3], track.ID)
 	})
 	return []byte(text), nil
 }
 
 // replaceLink returns the text that stands for a link to the named document. It names the command that
 // gives the document's content, if there is one.
-func replaceLink(label, document, trackID string) string {
+func replaceLink(label, document, section, trackID string) string {
 	_, isTrack := tracks.Find(document)
 	switch {
 	case isTrack && document != trackID:
 		// The flag is needed even for the default track, since the student's folder may select another one.
 		return label + " (`" + suggest.Command("handout --track %s", document) + "`)"
-	case document == "site":
+	case section == "a-web-site-for-students":
 		return label + " (`" + suggest.Example("export site FOLDER") + "`)"
 	default:
 		return label
