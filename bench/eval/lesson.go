@@ -7,8 +7,8 @@ import (
 	"math/rand/v2"
 	"slices"
 
-	"isrgrade/grader/class/assessment"
-	"isrgrade/grader/class/attention"
+	"isrgrade/grader/class/record/assessment"
+	"isrgrade/grader/class/report/attention"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/faults"
 	"isrgrade/reference"

@@ -34,14 +34,14 @@ var importRules = []struct{ rule, from, to string }{
 	{"rules and cases touch no process, clock or network", `^(reference|cases)`, `^(os/exec|time|net|net/http)$`},
 	{"shared code knows no single track", `^(reference$|cases$|cases/(gen|play)$|grader)`, `^(reference|cases)/(isr|produce|kafka|failover|tracks)`},
 	{"a utility imports no layer", `^internal/`, `^(reference|cases|runner|grader|bench|cmd)`},
-	{"a report runs nothing", `^grader/(report|class/(attention|classpage))`,
+	{"a report runs nothing", `^grader/(report|class/report/(attention|classpage))`,
 		`^(grader$|grader/(submission|class$|mistakesearch|internal/(diagnosis|analysis))|os/exec$|` +
 			`runner($|/(internal|toolchain|driver)))`},
 	{"a report knows no class", `^grader/report`, `^grader/class`},
-	{"storage knows no report", `^grader/class/(folder|journal|manifest)$`,
-		`^grader/(report|class/(attention|classpage|pages))`},
-	{"the plan of grades knows no file and no platform", `^grader/class/(gradeplan|planreport)$`,
-		`^(grader/(class/(gradebook|gradesheet|moodle)|internal/table)|os|net/http)$`},
+	{"storage knows no report", `^grader/class/store/(folder|journal|manifest)$`,
+		`^grader/(report|class/report/(attention|classpage|pages))`},
+	{"the plan of grades knows no file and no platform", `^grader/class/platform/(gradeplan|planreport)$`,
+		`^(grader/(class/platform/(sheetroute|gradesheet|moodle)|internal/table)|os|net/http)$`},
 	{"the diagnosis knows no report", `^grader/internal/diagnosis$`, `^grader/(report|internal/findings)`},
 	{"a result is plain data", `^grader/result$`, `^(reference|cases|runner|grader)`},
 	{"the search for mistakes sees only what a program prints", `^grader/mistakesearch$`,
@@ -81,11 +81,11 @@ func mayBeIndirect(importer, imported string) bool {
 	if matches(`^grader`, importer) && matches(`^reference/(isr|produce|kafka|failover)$`, imported) {
 		return true // cases/limits has the limits of every handout
 	}
-	if matches(`^grader/class/(gradeplan|planreport)$`, importer) && matches(`/(gradesheet|table)$`, imported) {
+	if matches(`^grader/class/platform/(gradeplan|planreport)$`, importer) && matches(`/(gradesheet|table)$`, imported) {
 		return true // Package students parses rosters.
 	}
 	// A run is described by runner.Outcome, and the readers of stack traces know the drivers' own frames.
-	return matches(`^grader/(report|mistakesearch|class/(attention|classpage))`, importer) &&
+	return matches(`^grader/(report|mistakesearch|class/report/(attention|classpage))`, importer) &&
 		matches(`^runner($|/(internal|driver|source))`, imported)
 }
 
@@ -140,8 +140,8 @@ func TestTheRunnerKnowsNothingOfKafka(t *testing.T) {
 func TestForbiddenImportsAreRecognized(t *testing.T) {
 	for importer, imported := range map[string]string{
 		"reference/isr": "cases", "internal/osfile": "runner", "runner/toolchain": "reference", "runner": "runner/toolchain",
-		"grader/report": "grader/class/attention", "grader/class/manifest": "grader/class/attention",
-		"grader/class/gradeplan": "grader/class/gradesheet", "grader/class/planreport": "grader/class/gradebook",
+		"grader/report": "grader/class/report/attention", "grader/class/store/manifest": "grader/class/report/attention",
+		"grader/class/platform/gradeplan": "grader/class/platform/gradesheet", "grader/class/platform/planreport": "grader/class/platform/sheetroute",
 		"cases/gen": "time", "grader": "reference/isr", "grader/report/internal/html": "grader/submission", "grader/submission": "grader/class",
 		"cmd/isrgrade/internal/batchcmd": "cmd/isrgrade/internal/checkcmd", "cmd/isrgrade": "cmd/isrgrade/internal/gencmd",
 	} {

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/class/assessment"
+	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/result"
 )
 
@@ -35,8 +35,8 @@ var homes = map[string][]string{
 	"Submission": {"runner/toolchain", "grader/internal/intake", "grader/class"}, // one concept, in three layers
 	"Run":        {"grader/internal/trial"},
 	"Class":      nil,
-	"Decision":   {"grader/class/decision"},
-	"Assessment": {"grader/class/assessment"},
+	"Decision":   {"grader/class/record/decision"},
+	"Assessment": {"grader/class/record/assessment"},
 }
 
 func TestAWordNamesOneConcept(t *testing.T) {

@@ -3,9 +3,9 @@ package class
 import (
 	"slices"
 
-	"isrgrade/grader/class/decision"
-	"isrgrade/grader/class/manifest"
-	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/internal/intake/archive"
 	"isrgrade/grader/internal/intake/downloadname"
 	"isrgrade/grader/result"

@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"isrgrade/grader/class/assessment"
-	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/record/assessment"
+	"isrgrade/grader/class/store/folder"
 	"isrgrade/grader/result"
 )
 

@@ -7,9 +7,9 @@ import (
 	"reflect"
 	"slices"
 
-	"isrgrade/grader/class/decision"
-	"isrgrade/grader/class/manifest"
-	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )

@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"slices"
 
-	"isrgrade/grader/class/decision"
-	"isrgrade/grader/class/manifest"
-	"isrgrade/grader/class/refusal"
-	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/refusal"
+	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/result"
 	"isrgrade/internal/textfmt"
 )

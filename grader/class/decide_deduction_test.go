@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/class/decision"
-	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/store/folder"
 	"isrgrade/grader/result"
 )
 

@@ -7,12 +7,12 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/class/assessment"
-	"isrgrade/grader/class/decision"
-	"isrgrade/grader/class/journal"
-	"isrgrade/grader/class/manifest"
-	"isrgrade/grader/class/refusal"
-	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/record/assessment"
+	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/refusal"
+	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/store/journal"
+	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/result"
 )
 

@@ -8,11 +8,11 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/class/assessment"
-	"isrgrade/grader/class/attention"
-	"isrgrade/grader/class/decision"
-	"isrgrade/grader/class/folder"
-	"isrgrade/grader/class/refusal"
+	"isrgrade/grader/class/record/assessment"
+	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/refusal"
+	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/store/folder"
 	"isrgrade/grader/result"
 )
 

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"isrgrade/grader/class/assessment"
-	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/record/assessment"
+	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/result"
 )
 

@@ -3,11 +3,11 @@ package class
 import (
 	"slices"
 
-	"isrgrade/grader/class/attention"
-	"isrgrade/grader/class/manifest"
-	"isrgrade/grader/class/pages"
-	"isrgrade/grader/class/students"
-	"isrgrade/grader/class/uploaded"
+	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/record/uploaded"
+	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/report/pages"
+	"isrgrade/grader/class/store/manifest"
 )
 
 // writeFeedback writes the archive of the run m, if one is wanted. It returns the students who have no page in it.

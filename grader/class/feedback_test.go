@@ -6,11 +6,11 @@ import (
 	"slices"
 	"testing"
 
-	"isrgrade/grader/class/decision"
-	"isrgrade/grader/class/folder"
-	"isrgrade/grader/class/pages"
-	"isrgrade/grader/class/students"
-	"isrgrade/grader/class/uploaded"
+	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/record/uploaded"
+	"isrgrade/grader/class/report/pages"
+	"isrgrade/grader/class/store/folder"
 )
 
 func TestFeedbackIsNamedForZippedSections(t *testing.T) {

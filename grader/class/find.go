@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/class/folder"
-	"isrgrade/grader/class/mirror"
+	"isrgrade/grader/class/platform/mirror"
+	"isrgrade/grader/class/store/folder"
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/internal/intake/archive"
 	"isrgrade/internal/osfile"

@@ -3,13 +3,13 @@ package class
 import (
 	"slices"
 
-	"isrgrade/grader/class/attention"
-	"isrgrade/grader/class/decision"
-	"isrgrade/grader/class/folder"
-	"isrgrade/grader/class/gradebook"
-	"isrgrade/grader/class/gradeplan"
-	"isrgrade/grader/class/manifest"
-	"isrgrade/grader/class/planreport"
+	"isrgrade/grader/class/platform/gradeplan"
+	"isrgrade/grader/class/platform/planreport"
+	"isrgrade/grader/class/platform/sheetroute"
+	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/store/folder"
+	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/report"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/suggest"
@@ -39,7 +39,7 @@ func (b Grades) GradeHistory() gradeplan.History {
 }
 
 // FillSheet fills or verifies a sheet. It completes the options with the class and its history.
-func (b Grades) FillSheet(sheet *gradebook.Sheet, options gradebook.Options) (gradebook.Result, error) {
+func (b Grades) FillSheet(sheet *sheetroute.Sheet, options sheetroute.Options) (sheetroute.Result, error) {
 	history := b.GradeHistory()
 	history.WasWritten = options.WasWritten
 	options.ClassWork = b.Class()
@@ -85,20 +85,20 @@ func (b Grades) batchArgs(submissions string) (args []string) {
 // RememberPreview is for a sheet that was filled only as a preview. It stores in the output folder what the sheet says about
 // the students, but not the filled grades, since nobody will upload them. Like [Grades.RememberFilled] and
 // [Grades.RememberVerified], it also rewrites the reports, and it updates b even if writing to the folder fails.
-func (b *Grades) RememberPreview(filled gradebook.Result, tracks report.Tracks) error {
+func (b *Grades) RememberPreview(filled sheetroute.Result, tracks report.Tracks) error {
 	return b.remember(b.withLast(previewedSheet(filled), filled), tracks)
 }
 
 // RememberFilled stores in the output folder that a grade sheet was filled and written to a file. The argument download is the
 // sheet's content before filling. From then on, the reports list every student whose final score differs from the grade in
 // that file.
-func (b *Grades) RememberFilled(download []byte, filled gradebook.Result, tracks report.Tracks) error {
+func (b *Grades) RememberFilled(download []byte, filled sheetroute.Result, tracks report.Tracks) error {
 	return b.remember(b.withLast(filledSheet(download, filled), filled), tracks)
 }
 
 // RememberVerified stores in the output folder which grades the platform has, as shown by a grade sheet that was downloaded
 // and verified.
-func (b *Grades) RememberVerified(verified gradebook.Result, tracks report.Tracks) error {
+func (b *Grades) RememberVerified(verified sheetroute.Result, tracks report.Tracks) error {
 	b.forgetRescored(verified.Report)
 	return b.remember(b.withLast(verified.Record, verified), tracks)
 }

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/store/folder"
 )
 
 func TestResultsAreRefusedUntilAnInterruptedRunFinishes(t *testing.T) {

@@ -14,7 +14,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/grader"
-	"isrgrade/grader/class/assessment"
+	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"

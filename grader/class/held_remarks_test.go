@@ -5,7 +5,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/result"
 )
 

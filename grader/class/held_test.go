@@ -9,10 +9,10 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/class/decision"
-	"isrgrade/grader/class/folder"
-	"isrgrade/grader/class/gradebook"
-	"isrgrade/grader/class/planreport"
+	"isrgrade/grader/class/platform/planreport"
+	"isrgrade/grader/class/platform/sheetroute"
+	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/store/folder"
 	"isrgrade/grader/result"
 )
 
@@ -58,11 +58,11 @@ func (c heldClass) refuse(dir, name, text string, why error) {
 // outcome returns what fill with --zero-missing does for each student. It checks that verify holds the same students,
 // and that the reports then mark them.
 func (c heldClass) outcome() string {
-	sheet, sheetErr := gradebook.Read("sheet.csv", []byte(heldSheet))
+	sheet, sheetErr := sheetroute.Read("sheet.csv", []byte(heldSheet))
 	book, err := ReadGrades(c.plan.Out)
 	c.must(errors.Join(sheetErr, err, book.FindUngraded(nil)))
-	filled, fillErr := book.FillSheet(sheet, gradebook.Options{ZeroMissing: true})
-	verified, err := book.FillSheet(sheet, gradebook.Options{Verify: true})
+	filled, fillErr := book.FillSheet(sheet, sheetroute.Options{ZeroMissing: true})
+	verified, err := book.FillSheet(sheet, sheetroute.Options{Verify: true})
 	c.must(errors.Join(fillErr, err, book.RememberPreview(filled, findTrack)))
 	cells := map[string]string{"1": "-", "2": "-", "3": "-"}
 	for _, change := range filled.Changes {
@@ -87,7 +87,7 @@ func (c heldClass) outcome() string {
 	return cells["1"] + " " + cells["2"] + " " + cells["3"]
 }
 
-func heldIn(filling gradebook.Result) (ids []string) {
+func heldIn(filling sheetroute.Result) (ids []string) {
 	for _, d := range filling.Differences {
 		if d.Hold != nil {
 			ids = append(ids, d.Key)

@@ -10,8 +10,8 @@ import (
 
 	"pgregory.net/rapid"
 
-	"isrgrade/grader/class/attention"
-	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/report/attention"
 	"isrgrade/grader/result"
 )
 

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/class/decision"
-	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/store/manifest"
 
 	"pgregory.net/rapid"
 

@@ -17,11 +17,11 @@ import (
 
 	"pgregory.net/rapid"
 
-	"isrgrade/grader/class/assessment"
-	"isrgrade/grader/class/attention"
-	"isrgrade/grader/class/decision"
-	"isrgrade/grader/class/manifest"
-	"isrgrade/grader/class/refusal"
+	"isrgrade/grader/class/record/assessment"
+	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/refusal"
+	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
 )

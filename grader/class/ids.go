@@ -9,7 +9,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/internal/intake/downloadname"
 )
 

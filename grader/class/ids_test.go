@@ -6,9 +6,9 @@ import (
 	"os"
 	"testing"
 
-	"isrgrade/grader/class/assessment"
-	"isrgrade/grader/class/decision"
-	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/record/assessment"
+	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
 )

@@ -9,7 +9,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/store/folder"
 	"isrgrade/internal/testing/tier"
 )
 

@@ -9,8 +9,8 @@ import (
 	"slices"
 	"time"
 
-	"isrgrade/grader/class/journal"
-	"isrgrade/grader/class/refusal"
+	"isrgrade/grader/class/record/refusal"
+	"isrgrade/grader/class/store/journal"
 	"isrgrade/grader/internal/intake/archive"
 )
 

@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
-	"isrgrade/grader/class/assessment"
-	"isrgrade/grader/class/journal"
-	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/record/assessment"
+	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/store/journal"
 	"isrgrade/grader/result"
 )
 

@@ -12,7 +12,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"isrgrade/grader/class/journal"
+	"isrgrade/grader/class/store/journal"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
 	"isrgrade/runner"

@@ -4,9 +4,9 @@ import (
 	"os"
 	"path/filepath"
 
-	"isrgrade/grader/class/decision"
-	"isrgrade/grader/class/folder"
-	"isrgrade/grader/class/gradebook"
+	"isrgrade/grader/class/platform/sheetroute"
+	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/store/folder"
 	"isrgrade/grader/result"
 	"isrgrade/internal/inputfile"
 	"isrgrade/internal/osfile"
@@ -42,14 +42,14 @@ func lastSheets(out string, last decision.LastSheets) (paths []string) {
 }
 
 // readDownload returns a platform's sheet, or nil if the content is anything else.
-func readDownload(file string, content []byte) *gradebook.Sheet {
-	if sheet, err := gradebook.Read(file, content); err == nil && sheet.IsDownload() {
+func readDownload(file string, content []byte) *sheetroute.Sheet {
+	if sheet, err := sheetroute.Read(file, content); err == nil && sheet.IsDownload() {
 		return sheet
 	}
 	return nil
 }
 
-// otherMaxima is [gradebook.Sheet.OtherMaxima] for the last sheet. Until a sheet has shown its maximum, that is the
+// otherMaxima is [sheetroute.Sheet.OtherMaxima] for the last sheet. Until a sheet has shown its maximum, that is the
 // roster, which may be nil.
 func otherMaxima(sheets decision.Sheets, roster *folder.Roster, total result.Total) []result.Points {
 	switch maximum := sheets.Maximum(); {
@@ -80,7 +80,7 @@ func relativeIfInside(folder, file string) string {
 }
 
 // withLast adds a sheet's file and flags to what is stored of it, unless there is a doubt about them.
-func (b Grades) withLast(sheet decision.Sheet, filled gradebook.Result) decision.Sheet {
+func (b Grades) withLast(sheet decision.Sheet, filled sheetroute.Result) decision.Sheet {
 	if filled.Doubts != nil {
 		return sheet
 	}

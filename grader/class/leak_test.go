@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"isrgrade/cases"
-	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/store/folder"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )

@@ -14,7 +14,7 @@ import (
 	"strings"
 	"syscall"
 
-	"isrgrade/grader/class/assessment"
+	"isrgrade/grader/class/record/assessment"
 	"isrgrade/runner"
 )
 

@@ -16,8 +16,8 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/grader"
-	"isrgrade/grader/class/assessment"
-	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/record/assessment"
+	"isrgrade/grader/class/store/folder"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
 	"isrgrade/runner"

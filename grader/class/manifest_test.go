@@ -9,9 +9,9 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/class/folder"
-	"isrgrade/grader/class/manifest"
-	"isrgrade/grader/class/refusal"
+	"isrgrade/grader/class/record/refusal"
+	"isrgrade/grader/class/store/folder"
+	"isrgrade/grader/class/store/manifest"
 )
 
 func TestAGradebookIsNotReplacedByThatOfAnotherClass(t *testing.T) {

@@ -5,10 +5,10 @@ import (
 	"errors"
 	"slices"
 
-	"isrgrade/grader/class/folder"
-	"isrgrade/grader/class/manifest"
-	"isrgrade/grader/class/merge"
-	"isrgrade/grader/class/pages"
+	"isrgrade/grader/class/report/pages"
+	"isrgrade/grader/class/store/combine"
+	"isrgrade/grader/class/store/folder"
+	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 	"isrgrade/internal/lists"
@@ -24,16 +24,16 @@ import (
 // The error is a *refusal.Error if a shard is missing, repeated or unfinished, or if the shards were graded with
 // different settings.
 func Merge(folders []string, out string, show result.Show, tracks report.Tracks) (done Report, err error) {
-	var sources []*merge.Source
+	var sources []*combine.Source
 	for _, path := range folders {
-		source, err := merge.Open(path, out, Plan{}.upgrader())
+		source, err := combine.Open(path, out, Plan{}.upgrader())
 		if err != nil {
 			return Report{}, err
 		}
 		defer source.Journal.Close() // it is only read, so a failure loses no data
 		sources = append(sources, source)
 	}
-	classes, err := merge.Group(sources)
+	classes, err := combine.Group(sources)
 	if err != nil {
 		return Report{}, err
 	}
@@ -59,7 +59,7 @@ func Merge(folders []string, out string, show result.Show, tracks report.Tracks)
 
 // mergeInto opens the output folder of w, and plans how to merge the given classes into it. It writes nothing;
 // [update.commitMerge] does that.
-func mergeInto(w *folder.Writer, classes []merge.FolderSet, tracks report.Tracks) (*update, *merge.Merger, error) {
+func mergeInto(w *folder.Writer, classes []combine.FolderSet, tracks report.Tracks) (*update, *combine.Merger, error) {
 	first := classes[0][0]
 	track, err := first.Journal.Track()
 	if err != nil {
@@ -72,8 +72,8 @@ func mergeInto(w *folder.Writer, classes []merge.FolderSet, tracks report.Tracks
 	if err != nil {
 		return nil, nil, err
 	}
-	own := &merge.Source{Path: string(w.Folder), Run: u.session.previous, Journal: w.Journal, Store: u.session.store}
-	merged := merge.Into(merge.Target{Source: own, Interrupted: u.lastRunInterrupted, Stamp: u.session.stamp})
+	own := &combine.Source{Path: string(w.Folder), Run: u.session.previous, Journal: w.Journal, Store: u.session.store}
+	merged := combine.Into(combine.Target{Source: own, Interrupted: u.lastRunInterrupted, Stamp: u.session.stamp})
 	for _, class := range classes {
 		if err := merged.Add(class); err != nil {
 			return nil, nil, err
@@ -84,7 +84,7 @@ func mergeInto(w *folder.Writer, classes []merge.FolderSet, tracks report.Tracks
 }
 
 // afterMerge returns a session for the same output folder, with the merged students, settings and decisions.
-func (s *session) afterMerge(merged *merge.Merger) *session {
+func (s *session) afterMerge(merged *combine.Merger) *session {
 	m := merged.Run
 	plan := s.plan.ofRun(m)
 	plan.Students, plan.SettingsKept = LoadState(merged.Settings.Path).storedRoster(), merged.Settings.Path == plan.Out
@@ -97,7 +97,7 @@ func (s *session) afterMerge(merged *merge.Merger) *session {
 }
 
 // commitMerge copies the chosen results and the stored files into the output folder, and writes the reports.
-func (u *update) commitMerge(merged *merge.Merger) (done Report, err error) {
+func (u *update) commitMerge(merged *combine.Merger) (done Report, err error) {
 	s := u.session
 	m := merged.Run
 	m.Feedback = string(s.plan.Feedback)
@@ -147,7 +147,7 @@ func (u *update) commitMerge(merged *merge.Merger) (done Report, err error) {
 }
 
 // takeResult copies the result and the source code of a submission from the folder that holds them.
-func (u *update) takeResult(submission Submission, from *merge.Source) error {
+func (u *update) takeResult(submission Submission, from *combine.Source) error {
 	s := u.session
 	at, found := from.Journal.ByID[submission.ID]
 	if !found || slices.Contains(from.Run.Ungraded, submission.ID) {

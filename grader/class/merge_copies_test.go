@@ -13,7 +13,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/store/folder"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
 )

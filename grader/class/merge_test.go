@@ -10,10 +10,10 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/class/folder"
-	"isrgrade/grader/class/manifest"
-	"isrgrade/grader/class/refusal"
-	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/record/refusal"
+	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/store/folder"
+	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/result"
 
 	"isrgrade/internal/testing/tier"

@@ -8,12 +8,12 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/class/decision"
-	"isrgrade/grader/class/folder"
-	"isrgrade/grader/class/mirror"
-	"isrgrade/grader/class/refusal"
-	"isrgrade/grader/class/students"
-	"isrgrade/grader/class/uploaded"
+	"isrgrade/grader/class/platform/mirror"
+	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/refusal"
+	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/record/uploaded"
+	"isrgrade/grader/class/store/folder"
 	"isrgrade/grader/internal/intake/downloadname"
 )
 

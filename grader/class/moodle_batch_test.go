@@ -8,10 +8,10 @@ import (
 	"testing"
 	"time"
 
-	"isrgrade/grader/class/manifest"
-	"isrgrade/grader/class/mirror"
-	"isrgrade/grader/class/moodle"
-	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/platform/mirror"
+	"isrgrade/grader/class/platform/moodle"
+	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/store/manifest"
 	"isrgrade/internal/testing/fakemoodle"
 )
 

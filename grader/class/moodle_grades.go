@@ -4,16 +4,16 @@ import (
 	"context"
 	"time"
 
-	"isrgrade/grader/class/decision"
-	"isrgrade/grader/class/folder"
-	"isrgrade/grader/class/gradeplan"
-	"isrgrade/grader/class/mirror"
-	"isrgrade/grader/class/moodle"
-	"isrgrade/grader/class/moodlebook"
-	"isrgrade/grader/class/pages"
-	"isrgrade/grader/class/refusal"
-	"isrgrade/grader/class/students"
-	"isrgrade/grader/class/uploaded"
+	"isrgrade/grader/class/platform/gradeplan"
+	"isrgrade/grader/class/platform/mirror"
+	"isrgrade/grader/class/platform/moodle"
+	"isrgrade/grader/class/platform/moodleroute"
+	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/refusal"
+	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/record/uploaded"
+	"isrgrade/grader/class/report/pages"
+	"isrgrade/grader/class/store/folder"
 	"isrgrade/grader/report"
 	"isrgrade/internal/suggest"
 )
@@ -26,7 +26,7 @@ func (b Grades) IsFromMoodle() bool { return b.run.IsFromMoodle }
 
 // MoodleStudents returns who each student of a class is in the output folder, by user id. The error is a *refusal.Error
 // if the folder belongs to another assignment, or if its last run graded files, whose versions are not known.
-func (b Grades) MoodleStudents(live *moodle.ClassState) (map[int64]moodlebook.Person, error) {
+func (b Grades) MoodleStudents(live *moodle.ClassState) (map[int64]moodleroute.Person, error) {
 	if err := b.run.CheckMoodle(b.out, live.Address.String()); err != nil {
 		return nil, err
 	}
@@ -44,9 +44,9 @@ func (b Grades) MoodleStudents(live *moodle.ClassState) (map[int64]moodlebook.Pe
 		}
 	}
 	absentID := absentIDFunc(b.run.Submissions, LoadState(b.out).storedRoster().listed().Missing(b.run.Roster))
-	all := map[int64]moodlebook.Person{}
+	all := map[int64]moodleroute.Person{}
 	for user, person := range (mirror.Earlier{Rows: b.store.Rows}).People(live) {
-		student := moodlebook.Person{Student: person.Student()}
+		student := moodleroute.Person{Student: person.Student()}
 		student.ID = absentID(student.Student)
 		if person.Number != "" {
 			student.Keys = append(student.Keys, uploaded.ParticipantKey(person.Number))
@@ -60,12 +60,12 @@ func (b Grades) MoodleStudents(live *moodle.ClassState) (map[int64]moodlebook.Pe
 }
 
 // ReadMoodle reads the grades of the output folder's assignment from Moodle. The caller must have called [LockGrades].
-func (b Grades) ReadMoodle(ctx context.Context, client *moodle.Client, tracks report.Tracks) (*moodlebook.Book, error) {
+func (b Grades) ReadMoodle(ctx context.Context, client *moodle.Client, tracks report.Tracks) (*moodleroute.Book, error) {
 	address, err := moodle.ParseAddress(b.run.Moodle)
 	if err != nil {
 		return nil, err
 	}
-	in := moodlebook.Input{Client: client, Log: &moodlebook.Log{Save: folder.Folder(b.out).WriteSent}}
+	in := moodleroute.Input{Client: client, Log: &moodleroute.Log{Save: folder.Folder(b.out).WriteSent}}
 	if err := folder.Folder(b.out).ReadSent(in.Log); err != nil {
 		return nil, err
 	}
@@ -81,7 +81,7 @@ func (b Grades) ReadMoodle(ctx context.Context, client *moodle.Client, tracks re
 	if in.People, err = b.MoodleStudents(in.Live); err != nil {
 		return nil, err
 	}
-	return moodlebook.Read(ctx, in)
+	return moodleroute.Read(ctx, in)
 }
 
 // pagesToSend returns the students' pages. It refuses those of other results than b has.
@@ -122,7 +122,7 @@ func (b Grades) checkSameAs(runTime time.Time, store decision.Store) error {
 // RememberMoodle stores what a plan has found in Moodle, and whether its scores were converted. It stores the grades
 // only if the plan has verified them.
 func (b *Grades) RememberMoodle(
-	book *moodlebook.Book, r moodlebook.Result, how gradeplan.Choices, tracks report.Tracks,
+	book *moodleroute.Book, r moodleroute.Result, how gradeplan.Choices, tracks report.Tracks,
 ) error {
 	record := r.Record
 	record.IsPreview = !how.Verify

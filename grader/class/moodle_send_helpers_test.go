@@ -9,9 +9,9 @@ import (
 	"testing"
 	"time"
 
-	"isrgrade/grader/class/decision"
-	"isrgrade/grader/class/gradeplan"
-	"isrgrade/grader/class/moodlebook"
+	"isrgrade/grader/class/platform/gradeplan"
+	"isrgrade/grader/class/platform/moodleroute"
+	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/fakemoodle"
 )
@@ -21,7 +21,7 @@ const saveForm = "mod_assign_submit_grading_form"
 // trySend does what "grades send --yes" does, and returns the plan and its verification.
 func (c mirroredClass) trySend(
 	ctx context.Context, how gradeplan.Choices,
-) (planned, verified moodlebook.Result, err error) {
+) (planned, verified moodleroute.Result, err error) {
 	c.source.Client.Backoff = time.Millisecond
 	book, err := ReadGrades(c.plan.Out)
 	if err != nil {
@@ -43,7 +43,7 @@ func (c mirroredClass) trySend(
 }
 
 // send gives zeros too, and checks whether all has arrived. It returns the kinds of the notes.
-func (c mirroredClass) send(hasArrived bool, replace ...string) (kinds []moodlebook.NoteKind) {
+func (c mirroredClass) send(hasArrived bool, replace ...string) (kinds []moodleroute.NoteKind) {
 	c.t.Helper()
 	planned, verified, err := c.trySend(c.t.Context(), gradeplan.Choices{ZeroMissing: true, Replace: replace})
 	if err != nil || verified.HasArrived() != hasArrived {
@@ -99,7 +99,7 @@ func (c mirroredClass) want(user int, want string) {
 	}
 }
 
-func (c mirroredClass) wantNote(kinds []moodlebook.NoteKind, want moodlebook.NoteKind) {
+func (c mirroredClass) wantNote(kinds []moodleroute.NoteKind, want moodleroute.NoteKind) {
 	c.t.Helper()
 	if !slices.Contains(kinds, want) {
 		c.t.Errorf("the notes are of the kinds %v; want %d among them", kinds, want)

@@ -10,9 +10,9 @@ import (
 	"testing"
 	"time"
 
-	"isrgrade/grader/class/decision"
-	"isrgrade/grader/class/gradeplan"
-	"isrgrade/grader/class/moodlebook"
+	"isrgrade/grader/class/platform/gradeplan"
+	"isrgrade/grader/class/platform/moodleroute"
+	"isrgrade/grader/class/record/decision"
 	"isrgrade/internal/testing/fakemoodle"
 )
 
@@ -61,7 +61,7 @@ func TestWhatHappensJustBeforeAWriteStopsIt(t *testing.T) {
 				test.act(c, ada)
 				return fakemoodle.Proceed
 			}))
-			c.wantNote(c.send(false), moodlebook.ChangedMeanwhile)
+			c.wantNote(c.send(false), moodleroute.ChangedMeanwhile)
 			c.want(ada, test.want)
 		})
 	}
@@ -143,7 +143,7 @@ func TestAPageAloneOpensNoAttempt(t *testing.T) {
 	c.send(true)
 	c.site.Change(func(s *fakemoodle.Settings) { s.Reopen = "automatic" })
 	c.decideOnFirst(decision.Adjustment{Points: points(100).Points, Note: "looked at twice"})
-	c.wantNote(c.send(true), moodlebook.PageWouldReopen)
+	c.wantNote(c.send(true), moodleroute.PageWouldReopen)
 	c.want(ada, "100/100 0 [feedback.html]")
 }
 
@@ -185,7 +185,7 @@ func TestHowAGroupIsWritten(t *testing.T) {
 
 func TestBlindMarkingGetsNoPageUntilItIsRevealed(t *testing.T) {
 	c, ada, _ := newGradedClass(t, fakemoodle.Settings{Blind: true, NoNotifications: true})
-	c.wantNote(c.send(true), moodlebook.Unrevealed)
+	c.wantNote(c.send(true), moodleroute.Unrevealed)
 	c.want(ada, "100/ 0 []")
 	c.site.Reveal()
 	c.send(true)
@@ -197,13 +197,13 @@ func TestBlindMarkingGetsNoPageUntilItIsRevealed(t *testing.T) {
 
 func TestAMarkingWorkflowKeepsItsStateAndItsUnseenFiles(t *testing.T) {
 	c, ada, _ := newGradedClass(t, fakemoodle.Settings{Workflow: true, LocksReleased: true})
-	c.wantNote(c.send(true), moodlebook.Unreleased)
+	c.wantNote(c.send(true), moodleroute.Unreleased)
 	c.want(ada, "100/ 0 [feedback.html]")
 	c.site.Advance(time.Minute)
 	c.site.AddFeedbackFile(ada, "notes.txt", "a")
 	c.site.SetWorkflowState(ada, "inreview")
 	c.decideOnFirst(points(90))
-	c.wantNote(c.send(true), moodlebook.PageAfterRelease)
+	c.wantNote(c.send(true), moodleroute.PageAfterRelease)
 	c.want(ada, "90/ 0 [feedback.html notes.txt]")
 	if r := c.site.Record(ada); r.Workflow != "inreview" {
 		t.Errorf("the state has become %q", r.Workflow)
@@ -213,7 +213,7 @@ func TestAMarkingWorkflowKeepsItsStateAndItsUnseenFiles(t *testing.T) {
 	c.send(true)
 	page := c.site.Seen(ada).Files["feedback.html"]
 	c.decideOnFirst(points(80))
-	c.wantNote(c.send(false), moodlebook.Frozen)
+	c.wantNote(c.send(false), moodleroute.Frozen)
 	c.want(ada, "90/90 0 [feedback.html notes.txt]")
 	if !strings.Contains(page, "<strong>90</strong>") || c.site.Seen(ada).Files["feedback.html"] != page {
 		t.Error("the page does not show the grade that Moodle has")
@@ -225,15 +225,15 @@ func TestWhatTheGradebookDoesWithAGrade(t *testing.T) {
 		name       string
 		settings   fakemoodle.Settings
 		isLocked   bool
-		want       moodlebook.NoteKind
+		want       moodleroute.NoteKind
 		hasArrived bool
 	}{
-		{"a late penalty", fakemoodle.Settings{LatePenalty: 10}, false, moodlebook.Penalized, true},
-		{"hidden grades", fakemoodle.Settings{HiddenGrades: true}, false, moodlebook.Hidden, true},
-		{"no feedback files", fakemoodle.Settings{NoFeedbackFiles: true}, false, moodlebook.NoFeedbackFiles, true},
-		{"a workflow that reopens", fakemoodle.Settings{Workflow: true, Attempts: 3}, false, moodlebook.Stranded,
+		{"a late penalty", fakemoodle.Settings{LatePenalty: 10}, false, moodleroute.Penalized, true},
+		{"hidden grades", fakemoodle.Settings{HiddenGrades: true}, false, moodleroute.Hidden, true},
+		{"no feedback files", fakemoodle.Settings{NoFeedbackFiles: true}, false, moodleroute.NoFeedbackFiles, true},
+		{"a workflow that reopens", fakemoodle.Settings{Workflow: true, Attempts: 3}, false, moodleroute.Stranded,
 			false},
-		{"a lock on the score", fakemoodle.Settings{}, true, moodlebook.LockedAtScore, true},
+		{"a lock on the score", fakemoodle.Settings{}, true, moodleroute.LockedAtScore, true},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			c, ada, _ := newGradedClass(t, test.settings)

@@ -12,10 +12,10 @@ import (
 
 	"pgregory.net/rapid"
 
-	"isrgrade/grader/class/assessment"
-	"isrgrade/grader/class/gradebook"
-	"isrgrade/grader/class/planreport"
-	"isrgrade/grader/class/uploaded"
+	"isrgrade/grader/class/platform/planreport"
+	"isrgrade/grader/class/platform/sheetroute"
+	"isrgrade/grader/class/record/assessment"
+	"isrgrade/grader/class/record/uploaded"
 	"isrgrade/grader/result"
 )
 
@@ -37,8 +37,8 @@ func newMoodleTerm(t rapid.TB, scores map[string]result.Points) *moodleTerm {
 	return term
 }
 
-func (term *moodleTerm) read(text []byte) *gradebook.Sheet {
-	sheet, err := gradebook.Read("sheet.csv", text)
+func (term *moodleTerm) read(text []byte) *sheetroute.Sheet {
+	sheet, err := sheetroute.Read("sheet.csv", text)
 	if err != nil {
 		term.t.Fatal(err)
 	}
@@ -46,12 +46,12 @@ func (term *moodleTerm) read(text []byte) *gradebook.Sheet {
 }
 
 // plan fills or verifies a sheet, and stores nothing.
-func (term *moodleTerm) plan(text []byte, options gradebook.Options) (gradebook.Result, error) {
+func (term *moodleTerm) plan(text []byte, options sheetroute.Options) (sheetroute.Result, error) {
 	options.Last.PlainColumn = "Lab" // Sakai's gradebook has no column that is known to be the assignment's.
 	return term.book.FillSheet(term.read(text), options)
 }
 
-func (term *moodleTerm) fill(text []byte, options gradebook.Options) gradebook.Result {
+func (term *moodleTerm) fill(text []byte, options sheetroute.Options) sheetroute.Result {
 	options.OnlyChanges = !bytes.HasPrefix(text, []byte("Student ID;")) // Sakai gets the whole sheet.
 	options.WasWritten = term.book.HasFilled(text)
 	filling, err := term.plan(text, options)
@@ -61,8 +61,8 @@ func (term *moodleTerm) fill(text []byte, options gradebook.Options) gradebook.R
 	return filling
 }
 
-func (term *moodleTerm) verify(text []byte) gradebook.Result {
-	verified, err := term.plan(text, gradebook.Options{Verify: true})
+func (term *moodleTerm) verify(text []byte) sheetroute.Result {
+	verified, err := term.plan(text, sheetroute.Options{Verify: true})
 	if err := errors.Join(err, term.book.RememberVerified(verified, findTrack)); err != nil {
 		term.t.Fatal(err)
 	}
@@ -97,8 +97,8 @@ func TestAnUploadChangesExactlyTheCellsThatFillListed(t *testing.T) {
 				graded.Result.Score = rapid.SampledFrom([]result.Points{0, 1582, 7909, 10000}).Draw(r, "score")
 			}
 			download := m.download(rapid.SampledFrom(teachers).Draw(r, "teacher"))
-			filling := term.fill(download, gradebook.Options{})
-			if rapid.Bool().Draw(r, "fill twice") && !bytes.Equal(term.fill(download, gradebook.Options{}).Text, filling.Text) {
+			filling := term.fill(download, sheetroute.Options{})
+			if rapid.Bool().Draw(r, "fill twice") && !bytes.Equal(term.fill(download, sheetroute.Options{}).Text, filling.Text) {
 				r.Fatal("the same command writes another file")
 			}
 			checkUpload(r, m, filling)
@@ -125,7 +125,7 @@ func TestAnUploadChangesExactlyTheCellsThatFillListed(t *testing.T) {
 }
 
 // checkUpload uploads the file, and ticks the box only if fill says so.
-func checkUpload(r *rapid.T, m *simulatedMoodle, filling gradebook.Result) {
+func checkUpload(r *rapid.T, m *simulatedMoodle, filling sheetroute.Result) {
 	before, listed := maps.Clone(m.records), map[string]string{}
 	for _, change := range filling.Changes {
 		listed[strings.TrimPrefix(change.Student, "Participant ")] = change.New
@@ -179,7 +179,7 @@ func TestALaterDueDateGetsNoZeroAndFeedbackIsLeftOut(t *testing.T) {
 	withWorkflow := bytes.ReplaceAll(english, []byte("Assignment is overdue by: 1 day"), []byte("Not marked"))
 	withWorkflow = bytes.ReplaceAll(withWorkflow, []byte("Assignment is overdue by: 1 hour 6 mins"), []byte("Not marked"))
 	for _, text := range [][]byte{english, withUnknownTitles(english), withWorkflow} {
-		filling := newMoodleTerm(t, nil).fill(text, gradebook.Options{ZeroMissing: true})
+		filling := newMoodleTerm(t, nil).fill(text, sheetroute.Options{ZeroMissing: true})
 		zeros := regexp.MustCompile(`(?m)^"Participant (\d+)".*,0\.000001,20.00,Yes,-,-$`).
 			ReplaceAllString(string(filling.Text), "$1")
 		if _, got, _ := strings.Cut(zeros, "\n"); got != "17\n13\n11\n16\n" {
@@ -190,16 +190,16 @@ func TestALaterDueDateGetsNoZeroAndFeedbackIsLeftOut(t *testing.T) {
 
 func TestAnOldWorksheetDoesNotCostAnAttempt(t *testing.T) {
 	term := newMoodleTerm(t, map[string]result.Points{"57": 10000, "61": 7909, "59": 7909})
-	term.fill(recorded(t, "attempts/1-empty"), gradebook.Options{})
+	term.fill(recorded(t, "attempts/1-empty"), sheetroute.Options{})
 	for _, name := range []string{"2-uploaded", "1-empty"} {
 		for i := range term.book.store.Rows { // as in a folder of 1.11.0, which cannot tell that a worksheet is old
 			term.book.store.Rows[i].Snapshot = uploaded.Snapshot{}
 		}
-		if filling := term.fill(recorded(t, "attempts/"+name), gradebook.Options{}); filling.Text != nil || len(filling.Reopened) != 3 {
+		if filling := term.fill(recorded(t, "attempts/"+name), sheetroute.Options{}); filling.Text != nil || len(filling.Reopened) != 3 {
 			t.Errorf("%s: changes %v, reopened %v", name, filling.Changes, filling.Reopened)
 		}
 	}
-	if filling := term.fill(recorded(t, "attempts/2-uploaded"), gradebook.Options{Replace: []string{"57"}}); len(filling.UsedAttempts) != 1 {
+	if filling := term.fill(recorded(t, "attempts/2-uploaded"), sheetroute.Options{Replace: []string{"57"}}); len(filling.UsedAttempts) != 1 {
 		t.Errorf("with --replace: %v", filling.Changes)
 	}
 }
@@ -208,9 +208,9 @@ func TestASkippedCorrectionOfAReopenedAttemptNeverVerifies(t *testing.T) {
 	reopened := recorded(t, "attempts/2-uploaded")
 	for _, clock := range []string{", 10:", ", 2:"} {
 		term := newMoodleTerm(t, map[string]result.Points{"57": 10000, "61": 7909, "59": 7909, "62": 0})
-		term.fill(recorded(t, "attempts/1-empty"), gradebook.Options{})
+		term.fill(recorded(t, "attempts/1-empty"), sheetroute.Options{})
 		term.book.Results[0].Result.Score = 9500
-		term.fill(reopened, gradebook.Options{})
+		term.fill(reopened, sheetroute.Options{})
 		verified := term.verify(bytes.ReplaceAll(reopened, []byte(", 10:"), []byte(clock)))
 		if verified.Differences[0].ID != "57" {
 			t.Errorf("at %s: %+v", clock, verified.Differences)
@@ -222,9 +222,9 @@ func TestADeductionForLateWorkIsNamedOnceAlthoughTheCellAgrees(t *testing.T) {
 	for _, fills := range []bool{true, false} {
 		term := newMoodleTerm(t, map[string]result.Points{"46": 9000, "48": 7909, "49": 10000})
 		term.book.Results[0].Result.Score, term.book.Results[0].FinalScore = 10000, new(result.Points(9000))
-		var got gradebook.Result
+		var got sheetroute.Result
 		if fills {
-			got = term.fill(recorded(t, "penalty/1-empty"), gradebook.Options{})
+			got = term.fill(recorded(t, "penalty/1-empty"), sheetroute.Options{})
 		} else {
 			got = term.verify(recorded(t, "penalty/2-uploaded"))
 		}
@@ -240,7 +240,7 @@ func TestADeductionForLateWorkIsNamedOnceAlthoughTheCellAgrees(t *testing.T) {
 func TestMoodlesGradebookExportIsToldFromTheWorksheet(t *testing.T) {
 	term := newMoodleTerm(t, map[string]result.Points{"9": 10000})
 	for _, column := range []string{"", "Assignment: Leader (Real)"} {
-		_, err := term.plan(recorded(t, "gradebook-export"), gradebook.Options{Column: column})
+		_, err := term.plan(recorded(t, "gradebook-export"), sheetroute.Options{Column: column})
 		if err == nil || !strings.Contains(err.Error(), "Download grading worksheet") {
 			t.Errorf("column %q: %v", column, err)
 		}
@@ -252,9 +252,9 @@ func TestAnOldGradeThatIsTypedAgainAfterAVerifiedUploadStays(t *testing.T) {
 	withGrade := func(grade string) []byte {
 		return []byte("Identifier,Grade,Maximum grade\nParticipant 1," + grade + ",100.00\n")
 	}
-	term.fill(withGrade("50.00"), gradebook.Options{})
+	term.fill(withGrade("50.00"), sheetroute.Options{})
 	term.verify(withGrade("100.00"))
-	if changes := term.fill(withGrade("50.0"), gradebook.Options{}).Changes; changes != nil {
+	if changes := term.fill(withGrade("50.0"), sheetroute.Options{}).Changes; changes != nil {
 		t.Errorf("fill makes the changes %+v", changes)
 	}
 }

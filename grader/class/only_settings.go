@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/class/refusal"
+	"isrgrade/grader/class/record/refusal"
 	"isrgrade/grader/result"
 	"isrgrade/internal/lists"
 )

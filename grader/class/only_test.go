@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/record/students"
 )
 
 // The rules for names are tested in the package students. This test checks that the names from the download, the

@@ -6,8 +6,8 @@ import (
 	"maps"
 	"slices"
 
-	"isrgrade/grader/class/folder"
-	"isrgrade/grader/class/journal"
+	"isrgrade/grader/class/store/folder"
+	"isrgrade/grader/class/store/journal"
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/result"
 )

@@ -1,9 +1,9 @@
 package class
 
 import (
-	"isrgrade/grader/class/folder"
-	"isrgrade/grader/class/manifest"
-	"isrgrade/grader/class/refusal"
+	"isrgrade/grader/class/record/refusal"
+	"isrgrade/grader/class/store/folder"
+	"isrgrade/grader/class/store/manifest"
 )
 
 // load reads the last run and the facts of the plan's output folder, and starts an update of it.

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/store/manifest"
 )
 
 func TestAnOutputFolderKeepsItsExercise(t *testing.T) {

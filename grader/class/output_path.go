@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/class/folder"
-	"isrgrade/grader/class/refusal"
-	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/record/refusal"
+	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/store/folder"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/textfmt"
 )

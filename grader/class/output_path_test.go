@@ -7,9 +7,9 @@ import (
 	"slices"
 	"testing"
 
-	"isrgrade/grader/class/folder"
-	"isrgrade/grader/class/manifest"
-	"isrgrade/grader/class/refusal"
+	"isrgrade/grader/class/record/refusal"
+	"isrgrade/grader/class/store/folder"
+	"isrgrade/grader/class/store/manifest"
 )
 
 // makeOutput makes the output folder of a run that has graded nothing yet.

@@ -22,7 +22,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"isrgrade/grader/class/assessment"
+	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
 	"isrgrade/runner"

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/record/students"
 )
 
 func TestARosterGivesAMoodleGroupItsMembers(t *testing.T) {

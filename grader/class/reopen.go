@@ -5,12 +5,12 @@ import (
 	"io/fs"
 	"slices"
 
-	"isrgrade/grader/class/decision"
-	"isrgrade/grader/class/folder"
-	"isrgrade/grader/class/journal"
-	"isrgrade/grader/class/manifest"
-	"isrgrade/grader/class/pages"
-	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/report/pages"
+	"isrgrade/grader/class/store/folder"
+	"isrgrade/grader/class/store/journal"
+	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/report"
 	"isrgrade/internal/suggest"
 )

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/store/folder"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
 	"isrgrade/runner"

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/class/assessment"
-	"isrgrade/grader/class/journal"
-	"isrgrade/grader/class/manifest"
-	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/record/assessment"
+	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/store/journal"
+	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/result"
 	"isrgrade/internal/lists"
 )

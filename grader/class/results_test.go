@@ -6,8 +6,8 @@ import (
 	"path/filepath"
 	"testing"
 
-	"isrgrade/grader/class/assessment"
-	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/record/assessment"
+	"isrgrade/grader/class/store/folder"
 )
 
 func readResults(t testing.TB, out string) []assessment.Assessment {

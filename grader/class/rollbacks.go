@@ -1,9 +1,9 @@
 package class
 
 import (
-	"isrgrade/grader/class/attention"
-	"isrgrade/grader/class/manifest"
-	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/store/manifest"
 )
 
 // lastChoices has what a batch needs to notice that a submission which the instructor had chosen is gone.

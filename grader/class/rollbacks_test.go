@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/class/attention"
-	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/report/attention"
 	"isrgrade/grader/result"
 )
 

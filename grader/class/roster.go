@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"io/fs"
 
-	"isrgrade/grader/class/folder"
-	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/store/folder"
 	"isrgrade/internal/inputfile"
 	"isrgrade/internal/osfile"
 )

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/record/students"
 )
 
 // joinFiles matches a roster with plain files, and also returns the notes or the error.

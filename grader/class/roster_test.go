@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/class/folder"
-	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/store/folder"
 	"isrgrade/grader/result"
 	"isrgrade/internal/inputfile"
 )

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"unicode/utf16"
 
-	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/record/students"
 	"isrgrade/internal/inputfile"
 )
 

@@ -8,11 +8,11 @@ import (
 	"slices"
 	"time"
 
-	"isrgrade/grader/class/assessment"
-	"isrgrade/grader/class/decision"
-	"isrgrade/grader/class/folder"
-	"isrgrade/grader/class/journal"
-	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/record/assessment"
+	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/store/folder"
+	"isrgrade/grader/class/store/journal"
+	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/internal/intake"
 )
 

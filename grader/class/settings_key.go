@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"isrgrade/grader"
-	"isrgrade/grader/class/journal"
+	"isrgrade/grader/class/store/journal"
 	"isrgrade/grader/submission"
 	"isrgrade/runner"
 )

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"strconv"
 
-	"isrgrade/grader/class/folder"
-	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/store/folder"
+	"isrgrade/grader/class/store/manifest"
 )
 
 // This file finds the shard that a task of a cluster scheduler has to grade.

@@ -6,7 +6,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/store/manifest"
 )
 
 func TestEverySubmissionIsInExactlyOneShard(t *testing.T) {

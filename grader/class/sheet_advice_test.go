@@ -6,10 +6,10 @@ import (
 
 	"pgregory.net/rapid"
 
-	"isrgrade/grader/class/attention"
-	"isrgrade/grader/class/decision"
-	"isrgrade/grader/class/gradebook"
-	"isrgrade/grader/class/planreport"
+	"isrgrade/grader/class/platform/planreport"
+	"isrgrade/grader/class/platform/sheetroute"
+	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/report/attention"
 )
 
 // followAdvice does what "grades verify" says, until both sections agree.
@@ -44,7 +44,7 @@ func (m *platformModel) follow(r *rapid.T, section int, differences []planreport
 		case strings.Contains(d.Why, "the grader failed"):
 			m.class.decide(setPoints(d.ID, 5000))
 		case d.IsConflict && !d.WasAccepted, d.CanReplace && replace:
-			m.upload(m.fill(r, m.download(section), gradebook.Options{Replace: []string{d.Key}}))
+			m.upload(m.fill(r, m.download(section), sheetroute.Options{Replace: []string{d.Key}}))
 		case d.PlatformMayBeRight:
 			// A grade that was typed before any upload does not come from an old score.
 			ours := m.ours[d.Key]
@@ -65,7 +65,7 @@ func (m *platformModel) follow(r *rapid.T, section int, differences []planreport
 func (m *platformModel) fillAsAdvised(r *rapid.T, section int, id string) {
 	file := m.download(section)
 	book, sheet := m.read(r, file)
-	var options gradebook.Options
+	var options sheetroute.Options
 	preview, _ := book.FillSheet(sheet, options) // m.fill reports the error
 	if strings.Contains(strings.Join(preview.Warnings, "\n"), "--replace "+id) {
 		options.Replace = []string{id}
@@ -74,7 +74,7 @@ func (m *platformModel) fillAsAdvised(r *rapid.T, section int, id string) {
 }
 
 // checkNamed checks that a fill names a student whose cell is wrong, and one whose cell is right only for a reason.
-func (m *platformModel) checkNamed(r *rapid.T, filling gradebook.Result, id, cell, scored string) {
+func (m *platformModel) checkNamed(r *rapid.T, filling sheetroute.Result, id, cell, scored string) {
 	score := strings.Trim(scored, "?")
 	isAccepted := m.isAccepted(id, cell, scored)
 	all := slices.Concat(filling.Differences, filling.Accepted, filling.Excused)

@@ -10,13 +10,13 @@ import (
 
 	"pgregory.net/rapid"
 
-	"isrgrade/grader/class/gradebook"
+	"isrgrade/grader/class/platform/sheetroute"
 )
 
 // refusesAsOlder reports whether fill and verify refuse a sheet. They must agree, and have no other reason than its age.
 func (term *moodleTerm) refusesAsOlder(text []byte) bool {
-	_, err := term.book.FillSheet(term.read(text), gradebook.Options{})
-	_, verifyErr := term.book.FillSheet(term.read(text), gradebook.Options{Verify: true})
+	_, err := term.book.FillSheet(term.read(text), sheetroute.Options{})
+	_, verifyErr := term.book.FillSheet(term.read(text), sheetroute.Options{Verify: true})
 	if (err == nil) != (verifyErr == nil) || err != nil && !strings.Contains(err.Error(), "is older than") {
 		term.t.Fatalf("fill: %v; verify: %v", err, verifyErr)
 	}

@@ -4,13 +4,13 @@ import (
 	"path/filepath"
 	"slices"
 
-	"isrgrade/grader/class/decision"
-	"isrgrade/grader/class/gradebook"
-	"isrgrade/grader/class/journal"
-	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/platform/sheetroute"
+	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/store/journal"
 )
 
-// This file turns a [gradebook.Result] into the data that an output folder stores. It does no I/O.
+// This file turns a [sheetroute.Result] into the data that an output folder stores. It does no I/O.
 
 // absentIDFunc returns the function for [gradeplan.ClassWork.AbsentID], given the submissions of a run and the students
 // of the roster who have no submission.
@@ -26,14 +26,14 @@ func absentIDFunc(all, missing []students.Student) func(students.Student) string
 }
 
 // previewedSheet returns what is stored of a filled sheet that nobody will upload.
-func previewedSheet(filled gradebook.Result) decision.Sheet {
+func previewedSheet(filled sheetroute.Result) decision.Sheet {
 	sheet := filled.Record
 	sheet.IsPreview = true
 	return sheet
 }
 
 // filledSheet returns what is stored of a download that was filled and written to a file.
-func filledSheet(download []byte, filled gradebook.Result) decision.Sheet {
+func filledSheet(download []byte, filled sheetroute.Result) decision.Sheet {
 	if filled.Doubts != nil {
 		return previewedSheet(filled)
 	}

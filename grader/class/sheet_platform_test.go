@@ -10,8 +10,8 @@ import (
 
 	"pgregory.net/rapid"
 
-	"isrgrade/grader/class/assessment"
-	"isrgrade/grader/class/planreport"
+	"isrgrade/grader/class/platform/planreport"
+	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/result"
 )
 

@@ -12,15 +12,15 @@ import (
 
 	"pgregory.net/rapid"
 
-	"isrgrade/grader/class/assessment"
-	"isrgrade/grader/class/attention"
-	"isrgrade/grader/class/decision"
-	"isrgrade/grader/class/folder"
-	"isrgrade/grader/class/gradebook"
-	"isrgrade/grader/class/manifest"
-	"isrgrade/grader/class/planreport"
-	"isrgrade/grader/class/refusal"
-	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/platform/planreport"
+	"isrgrade/grader/class/platform/sheetroute"
+	"isrgrade/grader/class/record/assessment"
+	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/refusal"
+	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/store/folder"
+	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
 )
@@ -113,9 +113,9 @@ func (m *platformModel) decide(r *rapid.T) {
 	}
 }
 
-func (m *platformModel) read(r *rapid.T, file download) (Grades, *gradebook.Sheet) {
+func (m *platformModel) read(r *rapid.T, file download) (Grades, *sheetroute.Sheet) {
 	book, err := ReadGrades(m.class.plan.Out)
-	sheet, sheetErr := gradebook.Read("sheet.csv", file.text)
+	sheet, sheetErr := sheetroute.Read("sheet.csv", file.text)
 	if err := errors.Join(err, sheetErr); err != nil {
 		r.Fatal(err)
 	}
@@ -168,7 +168,7 @@ func (m *platformModel) see(id, cell, score string) {
 }
 
 // fillOld fills an earlier download, which may be refused only if it is a worksheet that has changed since.
-func (m *platformModel) fillOld(r *rapid.T, file download, options gradebook.Options) {
+func (m *platformModel) fillOld(r *rapid.T, file download, options sheetroute.Options) {
 	book, _ := m.read(r, file)
 	term := moodleTerm{r, book}
 	if !term.refusesAsOlder(file.text) {
@@ -179,7 +179,7 @@ func (m *platformModel) fillOld(r *rapid.T, file download, options gradebook.Opt
 }
 
 // fill does what "grades fill --write" does, and returns the file of --write-changes.
-func (m *platformModel) fill(r *rapid.T, file download, options gradebook.Options) download {
+func (m *platformModel) fill(r *rapid.T, file download, options sheetroute.Options) download {
 	book, sheet := m.read(r, file)
 	filling, err := book.FillSheet(sheet, options)
 	onlyChanges := options
@@ -235,7 +235,7 @@ func (m *platformModel) fill(r *rapid.T, file download, options gradebook.Option
 
 // confirm repeats a fill that has written nothing, with the --replace that it asks for.
 func (m *platformModel) confirm(
-	r *rapid.T, file download, options gradebook.Options, doubted gradebook.Result,
+	r *rapid.T, file download, options sheetroute.Options, doubted sheetroute.Result,
 ) download {
 	if doubted.Text != nil {
 		r.Fatalf("a file is written despite %+v", doubted.Doubts)
@@ -256,7 +256,7 @@ func (m *platformModel) confirm(
 func (m *platformModel) verify(r *rapid.T, section int, accept ...string) []planreport.Difference {
 	file := m.download(section)
 	book, sheet := m.read(r, file)
-	verified, err := book.FillSheet(sheet, gradebook.Options{Verify: true, Accept: accept})
+	verified, err := book.FillSheet(sheet, sheetroute.Options{Verify: true, Accept: accept})
 	if err := errors.Join(err, book.RememberVerified(verified, findTrack)); err != nil {
 		r.Fatal(err)
 	}
@@ -316,11 +316,11 @@ func (m *platformModel) deductAndAccept(r *rapid.T) {
 		}
 	}
 	deduct(500)
-	m.upload(m.fill(r, m.download(section), gradebook.Options{}))
+	m.upload(m.fill(r, m.download(section), sheetroute.Options{}))
 	m.verify(r, section)
 	m.verify(r, section, id)
 	deduct(0)
-	m.fill(r, m.download(section), gradebook.Options{})
+	m.fill(r, m.download(section), sheetroute.Options{})
 	m.verify(r, section)
 }
 
@@ -371,8 +371,8 @@ func TestSampledVerifyAgreesExactlyWhenThePlatformHasTheFinalScores(t *testing.T
 		}
 		m.class.plan.Grading.Options.ScoreOnly = true
 		section := func() int { return rapid.IntRange(0, 1).Draw(r, "section") }
-		options := func() gradebook.Options {
-			return gradebook.Options{Keep: rapid.Bool().Draw(r, "--keep"), ZeroMissing: rapid.Bool().Draw(r, "--zero-missing")}
+		options := func() sheetroute.Options {
+			return sheetroute.Options{Keep: rapid.Bool().Draw(r, "--keep"), ZeroMissing: rapid.Bool().Draw(r, "--zero-missing")}
 		}
 		m.handIn("101", programs[0])
 		m.handIn("102", programs[1])

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/store/folder"
 	"isrgrade/grader/result"
 	"isrgrade/runner"
 )

@@ -10,11 +10,11 @@ import (
 	"slices"
 
 	"isrgrade/grader"
-	"isrgrade/grader/class/folder"
-	"isrgrade/grader/class/manifest"
-	"isrgrade/grader/class/mirror"
-	"isrgrade/grader/class/pages"
-	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/platform/mirror"
+	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/report/pages"
+	"isrgrade/grader/class/store/folder"
+	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/result"
 	"isrgrade/internal/osfile"
 )

@@ -3,8 +3,8 @@ package class
 import (
 	"slices"
 
-	"isrgrade/grader/class/assessment"
-	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/record/assessment"
+	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/result"
 )

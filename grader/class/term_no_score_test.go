@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/class/decision"
-	"isrgrade/grader/class/folder"
-	"isrgrade/grader/class/gradebook"
+	"isrgrade/grader/class/platform/sheetroute"
+	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/store/folder"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
 )
@@ -41,7 +41,7 @@ func (m *termModel) fillAndFindNamed() []string {
 	m.batch(m.fresh(), m.fresh(), false)
 	m.fillAndUpload(m.fresh())
 	term := m.open()
-	verified, err := term.book.FillSheet(term.read(m.fresh().sheet), gradebook.Options{Verify: true})
+	verified, err := term.book.FillSheet(term.read(m.fresh().sheet), sheetroute.Options{Verify: true})
 	m.must(err)
 	return namedIn(verified)
 }

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/class/folder"
-	"isrgrade/grader/class/gradebook"
+	"isrgrade/grader/class/platform/sheetroute"
+	"isrgrade/grader/class/store/folder"
 	"isrgrade/grader/result"
 )
 
@@ -35,7 +35,7 @@ var scoreOnPage = regexp.MustCompile(`class="score"><strong>([\d.]+)</strong> <s
 
 // checkSameNumbers checks that each written cell has the number of the student's row in results.csv, and that each row
 // has the numbers of its page.
-func (m *termModel) checkSameNumbers(written []gradebook.Change) {
+func (m *termModel) checkSameNumbers(written []sheetroute.Change) {
 	out := m.class.plan.Out
 	text, err := os.ReadFile(filepath.Join(out, folder.CSVFile))
 	m.must(err)

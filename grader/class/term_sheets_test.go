@@ -8,12 +8,12 @@ import (
 	"testing"
 	"time"
 
-	"isrgrade/grader/class/gradebook"
+	"isrgrade/grader/class/platform/sheetroute"
 )
 
 // checkOldDownloadIsRefused checks that a platform's sheet gives no file to upload once it is over an hour old.
 func (m *termModel) checkOldDownloadIsRefused(term *moodleTerm, sheet []byte) {
-	filled, err := term.plan(sheet, gradebook.Options{Age: 61 * time.Minute, ZeroMissing: true})
+	filled, err := term.plan(sheet, sheetroute.Options{Age: 61 * time.Minute, ZeroMissing: true})
 	m.must(err)
 	if filled.Text != nil {
 		m.Fatalf("an old download is filled: %q", filled.Text)

@@ -9,10 +9,10 @@ import (
 	"slices"
 	"testing"
 
-	"isrgrade/grader/class/decision"
-	"isrgrade/grader/class/gradebook"
-	"isrgrade/grader/class/planreport"
-	"isrgrade/grader/class/refusal"
+	"isrgrade/grader/class/platform/planreport"
+	"isrgrade/grader/class/platform/sheetroute"
+	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/refusal"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
 )
@@ -150,14 +150,14 @@ func (m *termModel) open() *moodleTerm {
 
 func (m *termModel) fillAndUpload(d snapshot) {
 	term := m.open()
-	if _, err := term.plan(d.sheet, gradebook.Options{Verify: true}); err != nil {
+	if _, err := term.plan(d.sheet, sheetroute.Options{Verify: true}); err != nil {
 		return // it is an older one; verify shows that a fresh one is never refused
 	}
 	m.platform.noteRead(d)
 	m.checkOldDownloadIsRefused(term, d.sheet)
-	filled := term.fill(d.sheet, gradebook.Options{ZeroMissing: true})
+	filled := term.fill(d.sheet, sheetroute.Options{ZeroMissing: true})
 	if filled.Doubts != nil { // the instructor overrules them, which is the worse case for verify
-		filled = term.fill(d.sheet, gradebook.Options{ZeroMissing: true, Replace: filled.ToConfirm})
+		filled = term.fill(d.sheet, sheetroute.Options{ZeroMissing: true, Replace: filled.ToConfirm})
 	}
 	m.Log("fill of the sheet of", d.versions, filled.Changes)
 	m.checkSameNumbers(filled.Changes)
@@ -190,7 +190,7 @@ func (m *termModel) verify(accepted ...string) int {
 	m.Log("verify, accepting", accepted)
 	term, fresh := m.open(), m.fresh()
 	m.platform.noteRead(fresh)
-	verified, err := term.plan(fresh.sheet, gradebook.Options{Verify: true, Accept: accepted})
+	verified, err := term.plan(fresh.sheet, sheetroute.Options{Verify: true, Accept: accepted})
 	m.must(errors.Join(err, term.book.RememberVerified(verified, findTrack)))
 	for _, id := range accepted {
 		m.decided[id] = fresh.versions[id]

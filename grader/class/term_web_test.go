@@ -9,9 +9,9 @@ import (
 	"testing"
 	"time"
 
-	"isrgrade/grader/class/gradeplan"
-	"isrgrade/grader/class/moodlebook"
-	"isrgrade/grader/class/planreport"
+	"isrgrade/grader/class/platform/gradeplan"
+	"isrgrade/grader/class/platform/moodleroute"
+	"isrgrade/grader/class/platform/planreport"
 	"isrgrade/internal/testing/fakemoodle"
 	"isrgrade/internal/testing/tier"
 )
@@ -84,7 +84,7 @@ func (m *webTerm) disturb(kill func()) fakemoodle.Hook {
 }
 
 // sendInDisorder runs a command that is disturbed, and then the same command in peace.
-func (m *webTerm) sendInDisorder() moodlebook.Result {
+func (m *webTerm) sendInDisorder() moodleroute.Result {
 	before := map[int]int{}
 	for _, user := range m.users {
 		before[user] = m.site.Record(user).Attempt - m.opened[user]
@@ -112,7 +112,7 @@ func (m *webTerm) sendInDisorder() moodlebook.Result {
 }
 
 // check looks only at Moodle and at what was done there, and never at what isrgrade has graded.
-func (m *webTerm) check(verified moodlebook.Result) {
+func (m *webTerm) check(verified moodleroute.Result) {
 	for at, user := range m.users {
 		record := m.site.Record(user)
 		if _, isTyped := m.manual[user]; isTyped && record.Grade != "55" {

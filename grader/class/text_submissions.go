@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/record/students"
 )
 
 // AddTextSubmissions adds the students who typed text on the platform's page, instead of handing in a file, to

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/class/journal"
+	"isrgrade/grader/class/store/journal"
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/result"
 	"isrgrade/runner/toolchain"

@@ -13,7 +13,7 @@ import (
 	"testing"
 	"time"
 
-	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/result"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"

@@ -7,7 +7,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
-	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/store/folder"
 	"isrgrade/grader/result"
 	"isrgrade/reference"
 )

@@ -7,10 +7,10 @@ import (
 	"os"
 	"slices"
 
-	"isrgrade/grader/class/assessment"
-	"isrgrade/grader/class/decision"
-	"isrgrade/grader/class/journal"
-	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/record/assessment"
+	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/store/journal"
 	"isrgrade/internal/osfile"
 )
 

@@ -7,14 +7,14 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/class/gradebook"
+	"isrgrade/grader/class/platform/sheetroute"
 )
 
 func TestWorkThatNoRunHasSeenGetsNoZeroAndStopsVerify(t *testing.T) {
 	t.Parallel()
 	class := newClassroom(t, map[string]string{"ada.sh": scriptWith()})
 	class.run()
-	sheet, err := gradebook.Read("sheet.csv", []byte("id,name,Grade\nada,Ada Ash,100\nbo,Bo Birch,\ncy,Cy Dale,\n"))
+	sheet, err := sheetroute.Read("sheet.csv", []byte("id,name,Grade\nada,Ada Ash,100\nbo,Bo Birch,\ncy,Cy Dale,\n"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -36,8 +36,8 @@ func TestWorkThatNoRunHasSeenGetsNoZeroAndStopsVerify(t *testing.T) {
 			}
 			book, err := ReadGrades(class.plan.Out)
 			findErr := book.FindUngraded([]string{filepath.Join(class.dir, "own.sh")})
-			filled, fillErr := book.FillSheet(sheet, gradebook.Options{ZeroMissing: true})
-			verified, verifyErr := book.FillSheet(sheet, gradebook.Options{Verify: true})
+			filled, fillErr := book.FillSheet(sheet, sheetroute.Options{ZeroMissing: true})
+			verified, verifyErr := book.FillSheet(sheet, sheetroute.Options{Verify: true})
 			if err := errors.Join(removeErr, err, findErr, fillErr, verifyErr); err != nil {
 				t.Fatal(err)
 			}

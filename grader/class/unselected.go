@@ -3,10 +3,10 @@ package class
 import (
 	"slices"
 
-	"isrgrade/grader/class/decision"
-	"isrgrade/grader/class/journal"
-	"isrgrade/grader/class/manifest"
-	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/store/journal"
+	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/internal/intake/downloadname"
 )
 

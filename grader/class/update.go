@@ -6,12 +6,12 @@ import (
 	"reflect"
 	"slices"
 
-	"isrgrade/grader/class/decision"
-	"isrgrade/grader/class/gradebook"
-	"isrgrade/grader/class/gradeplan"
-	"isrgrade/grader/class/journal"
-	"isrgrade/grader/class/manifest"
-	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/platform/gradeplan"
+	"isrgrade/grader/class/platform/sheetroute"
+	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/store/journal"
+	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/internal/intake/downloadname"
 	"isrgrade/grader/result"
 	"isrgrade/internal/inputfile"
@@ -48,7 +48,7 @@ func (u *update) observeRoster() error {
 	submissions := toStored(s.class)
 	absentID := absentIDFunc(submissions, toStored(roster.missingSubmissions(s.plan.Roster)))
 	class := gradeplan.ClassWork{Ungraded: submissions, AbsentID: absentID}
-	seen, err := gradebook.Observe(roster.source.File, roster.source.Content, class, s.store.Rows)
+	seen, err := sheetroute.Observe(roster.source.File, roster.source.Content, class, s.store.Rows)
 	// An older worksheet still names the students, so the run goes on without its dates.
 	if older, ok := errors.AsType[*inputfile.Error](err); ok {
 		u.olderRoster = older.Error()
@@ -163,7 +163,7 @@ func (u *update) write(m manifest.Manifest) (Report, error) {
 	done.OlderRoster = u.olderRoster
 	if roster := s.plan.Students; roster.IsWorksheet() && u.olderRoster == "" {
 		wasFilled := slices.Contains(s.store.Downloads, sheetDigest(roster.source.Content))
-		done.CanFillRoster = !wasFilled && osfile.Age(roster.source.File) <= gradebook.MaxAge
+		done.CanFillRoster = !wasFilled && osfile.Age(roster.source.File) <= sheetroute.MaxAge
 	}
 	order := downloadname.IDOrder()
 	done.Changes = slices.SortedFunc(slices.Values(u.changes), func(a, b Change) int { return order(a.ID, b.ID) })

@@ -4,12 +4,12 @@ import (
 	"errors"
 	"path/filepath"
 
-	"isrgrade/grader/class/assessment"
-	"isrgrade/grader/class/decision"
-	"isrgrade/grader/class/folder"
-	"isrgrade/grader/class/journal"
-	"isrgrade/grader/class/manifest"
-	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/record/assessment"
+	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/store/folder"
+	"isrgrade/grader/class/store/journal"
+	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/internal/intake/archive"
 )

@@ -13,13 +13,13 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/class/folder"
-	"isrgrade/grader/class/manifest"
-	"isrgrade/grader/class/pages"
+	"isrgrade/grader/class/report/pages"
+	"isrgrade/grader/class/store/folder"
+	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/result"
 
 	"isrgrade/cases"
-	"isrgrade/grader/class/journal"
+	"isrgrade/grader/class/store/journal"
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/internal/intake/archive"
 )

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/class/assessment"
-	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/record/assessment"
+	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/result"
 
 	"isrgrade/grader/internal/intake"

@@ -3,7 +3,7 @@ package class
 import (
 	"testing"
 
-	"isrgrade/grader/class/assessment"
+	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/result"
 )
 

@@ -3,7 +3,7 @@ package class
 import (
 	"strings"
 
-	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/internal/intake/gitrepo"
 )

@@ -3,7 +3,7 @@ package class
 import (
 	"slices"
 
-	"isrgrade/grader/class/journal"
+	"isrgrade/grader/class/store/journal"
 	"isrgrade/internal/lists"
 )
 

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"testing"
 
-	"isrgrade/grader/class/journal"
-	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/store/journal"
+	"isrgrade/grader/class/store/manifest"
 )
 
 func TestWhatIsGradedAgain(t *testing.T) {

@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"isrgrade/grader/class/journal"
+	"isrgrade/grader/class/store/journal"
 	"isrgrade/grader/internal/copies"
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/internal/intake/archive"

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/class/attention"
-	"isrgrade/grader/class/classpage"
+	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/report/classpage"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )

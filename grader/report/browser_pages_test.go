@@ -10,9 +10,9 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
-	"isrgrade/grader/class/attention"
-	"isrgrade/grader/class/classpage"
-	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/report/classpage"
 	"isrgrade/grader/report/browsertest"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"

@@ -7,8 +7,8 @@ import (
 	"path/filepath"
 	"testing"
 
-	"isrgrade/grader/class/attention"
-	"isrgrade/grader/class/classpage"
+	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/report/classpage"
 	"isrgrade/grader/result"
 )
 

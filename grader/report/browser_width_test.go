@@ -13,7 +13,7 @@ import (
 	"isrgrade/cases"
 	lesson "isrgrade/cases/isr"
 	"isrgrade/cases/tracks"
-	"isrgrade/grader/class/attention"
+	"isrgrade/grader/class/report/attention"
 	"isrgrade/grader/report"
 	"isrgrade/grader/report/browsertest"
 	"isrgrade/grader/result"

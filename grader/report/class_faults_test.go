@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/class/attention"
+	"isrgrade/grader/class/report/attention"
 	"isrgrade/grader/result"
 )
 

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/class/assessment"
-	"isrgrade/grader/class/attention"
-	"isrgrade/grader/class/pages"
+	"isrgrade/grader/class/record/assessment"
+	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/report/pages"
 	"isrgrade/grader/result"
 )
 

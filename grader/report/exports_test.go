@@ -14,10 +14,10 @@ import (
 	"github.com/goccy/go-yaml"
 	"golang.org/x/net/html"
 
-	"isrgrade/grader/class/assessment"
-	"isrgrade/grader/class/attention"
-	"isrgrade/grader/class/classpage"
-	"isrgrade/grader/class/pages"
+	"isrgrade/grader/class/record/assessment"
+	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/report/classpage"
+	"isrgrade/grader/class/report/pages"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )

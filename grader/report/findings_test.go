@@ -10,7 +10,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"isrgrade/grader/class/attention"
+	"isrgrade/grader/class/report/attention"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/class/assessment"
+	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )

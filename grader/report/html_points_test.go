@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/class/assessment"
-	"isrgrade/grader/class/decision"
-	"isrgrade/grader/class/pages"
+	"isrgrade/grader/class/record/assessment"
+	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/report/pages"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )

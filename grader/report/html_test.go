@@ -7,9 +7,9 @@ import (
 
 	"isrgrade/cases"
 	lesson "isrgrade/cases/isr"
-	"isrgrade/grader/class/attention"
-	"isrgrade/grader/class/classpage"
-	"isrgrade/grader/class/pages"
+	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/report/classpage"
+	"isrgrade/grader/class/report/pages"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/class/pages"
+	"isrgrade/grader/class/report/pages"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )

@@ -5,10 +5,10 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/class/assessment"
-	"isrgrade/grader/class/attention"
-	"isrgrade/grader/class/classpage"
-	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/record/assessment"
+	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/report/classpage"
 )
 
 func rosterGaps() *students.RosterGaps {

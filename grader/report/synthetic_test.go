@@ -9,7 +9,7 @@ import (
 
 	"isrgrade/cases"
 	lesson "isrgrade/cases/isr"
-	"isrgrade/grader/class/attention"
+	"isrgrade/grader/class/report/attention"
 	"isrgrade/grader/result"
 	reference "isrgrade/reference/isr"
 	"isrgrade/reference/isr/mistakes"

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/class/assessment"
-	"isrgrade/grader/class/pages"
+	"isrgrade/grader/class/record/assessment"
+	"isrgrade/grader/class/report/pages"
 	"isrgrade/grader/result"
 )
 

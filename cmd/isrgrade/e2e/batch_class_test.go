@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"isrgrade/cmd/isrgrade/internal/exit"
-	"isrgrade/grader/class/assessment"
+	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
 	"isrgrade/reference/isr/mistakes"

@@ -11,7 +11,7 @@ import (
 	"github.com/goccy/go-yaml"
 
 	"isrgrade/cmd/isrgrade/internal/exit"
-	"isrgrade/grader/class/assessment"
+	"isrgrade/grader/class/record/assessment"
 	"isrgrade/internal/testing/tier"
 	"isrgrade/reference/isr/mistakes"
 )

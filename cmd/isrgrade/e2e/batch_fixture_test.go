@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/class/assessment"
+	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/result"
 	"isrgrade/reference/isr/mistakes"
 )

@@ -11,7 +11,7 @@ import (
 
 	"isrgrade/cases/tracks"
 	"isrgrade/grader/class"
-	"isrgrade/grader/class/assessment"
+	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
 )

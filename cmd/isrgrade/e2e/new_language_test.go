@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/class/assessment"
+	"isrgrade/grader/class/record/assessment"
 	"isrgrade/internal/testing/tier"
 )
 

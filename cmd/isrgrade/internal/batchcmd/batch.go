@@ -24,7 +24,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
-	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/result"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/textfmt"

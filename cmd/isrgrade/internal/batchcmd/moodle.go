@@ -14,8 +14,8 @@ import (
 	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
-	"isrgrade/grader/class/mirror"
-	"isrgrade/grader/class/moodle"
+	"isrgrade/grader/class/platform/mirror"
+	"isrgrade/grader/class/platform/moodle"
 	"isrgrade/internal/suggest"
 )
 

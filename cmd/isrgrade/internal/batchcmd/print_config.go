@@ -8,7 +8,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/export"
 	"isrgrade/grader/class"
-	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/store/folder"
 	"isrgrade/internal/osfile"
 )
 

@@ -12,7 +12,7 @@ import (
 	"isrgrade/cases/gen"
 	"isrgrade/cases/vary"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/store/folder"
 )
 
 // CaseStore lets repeated runs of the batch command grade with the same cases. It reads the cases that

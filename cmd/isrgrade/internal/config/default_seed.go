@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/store/manifest"
 	"isrgrade/internal/textfmt"
 )
 

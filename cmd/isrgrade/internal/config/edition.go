@@ -7,7 +7,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/dialect"
-	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/store/folder"
 	"isrgrade/reference"
 )
 

@@ -11,8 +11,8 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/grader"
-	"isrgrade/grader/class/folder"
-	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/store/folder"
+	"isrgrade/grader/class/store/manifest"
 )
 
 // storeCases loads the cases of the settings, as batch does, and stores them in the output folder graded.

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/result"
 )
 

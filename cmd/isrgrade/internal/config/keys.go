@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"isrgrade/cases"
-	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/result"
 	"isrgrade/reference"
 )

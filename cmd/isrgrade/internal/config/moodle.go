@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader/class/moodle"
+	"isrgrade/grader/class/platform/moodle"
 	"isrgrade/internal/yamlfile"
 )
 

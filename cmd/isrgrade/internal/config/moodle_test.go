@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/class/moodle"
+	"isrgrade/grader/class/platform/moodle"
 )
 
 func TestTheKeyMoodleIsAddedAfterTheUnchangedText(t *testing.T) {

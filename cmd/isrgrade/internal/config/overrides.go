@@ -10,9 +10,9 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
-	"isrgrade/grader/class/attention"
-	"isrgrade/grader/class/decision"
-	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/report/attention"
 	"isrgrade/grader/result"
 	"isrgrade/internal/suggest"
 	"isrgrade/internal/yamlfile"

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/class/decision"
-	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/result"
 )
 

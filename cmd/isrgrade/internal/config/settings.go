@@ -14,7 +14,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader"
-	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/result"
 	"isrgrade/internal/yamlfile"
 	"isrgrade/runner"

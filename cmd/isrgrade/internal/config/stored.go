@@ -16,7 +16,7 @@ import (
 
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/store/manifest"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/yamlfile"
 	"isrgrade/reference"

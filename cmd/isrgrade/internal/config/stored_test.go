@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/store/manifest"
 	"isrgrade/runner"
 )
 

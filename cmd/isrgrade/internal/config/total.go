@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"strings"
 
-	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/result"
 )
 

@@ -11,9 +11,9 @@ import (
 	"strings"
 
 	"isrgrade/grader/class"
-	"isrgrade/grader/class/folder"
-	"isrgrade/grader/class/pages"
-	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/report/pages"
+	"isrgrade/grader/class/store/folder"
 	"isrgrade/grader/result"
 	"isrgrade/internal/suggest"
 	"isrgrade/internal/textfmt"

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"isrgrade/grader/class"
-	"isrgrade/grader/class/pages"
+	"isrgrade/grader/class/report/pages"
 	"isrgrade/grader/result"
 )
 

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"isrgrade/grader/class"
-	"isrgrade/grader/class/attention"
-	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/report/attention"
 	"isrgrade/grader/result"
 	"isrgrade/internal/textfmt"
 )

@@ -8,19 +8,19 @@ import (
 	"strings"
 
 	"isrgrade/grader/class"
-	"isrgrade/grader/class/attention"
-	"isrgrade/grader/class/gradebook"
-	"isrgrade/grader/class/planreport"
+	"isrgrade/grader/class/platform/planreport"
+	"isrgrade/grader/class/platform/sheetroute"
+	"isrgrade/grader/class/report/attention"
 	"isrgrade/internal/suggest"
 	"isrgrade/internal/textfmt"
 )
 
 // GradeChanges lists the cells of a grade sheet that change, and what needs attention.
-func GradeChanges(out io.Writer, filled gradebook.Result, book class.Grades, command GradesCommand) {
+func GradeChanges(out io.Writer, filled sheetroute.Result, book class.Grades, command GradesCommand) {
 	fmt.Fprintf(out, "column %s: %s, %s already\n", textfmt.Visible(filled.Column),
 		textfmt.Plural(len(filled.Changes), "cell changes", "cells change"),
 		textfmt.Plural(filled.Same, "has its points", "have their points"))
-	var replaced, added []gradebook.Change
+	var replaced, added []sheetroute.Change
 	for _, change := range filled.Changes {
 		if change.Replaces() {
 			replaced = append(replaced, change)
@@ -57,7 +57,7 @@ func GradeChanges(out io.Writer, filled gradebook.Result, book class.Grades, com
 	writeOpenEntries(out, book)
 }
 
-func sheetList(out io.Writer, sheet gradebook.Result, book class.Grades, command GradesCommand) differenceList {
+func sheetList(out io.Writer, sheet sheetroute.Result, book class.Grades, command GradesCommand) differenceList {
 	return differenceList{
 		out: out, report: sheet.Report, book: book, command: command, isSheet: true, isMoodle: sheet.IsMoodle,
 	}
@@ -95,7 +95,7 @@ func writeWithoutRow(out io.Writer, all []planreport.Difference) {
 }
 
 // Verification writes how a sheet compares with the results in book, and reports whether every row agrees.
-func Verification(out io.Writer, verified gradebook.Result, book class.Grades, command GradesCommand) (agrees bool) {
+func Verification(out io.Writer, verified sheetroute.Result, book class.Grades, command GradesCommand) (agrees bool) {
 	differences, withoutRow := splitByRow(verified.Differences)
 	students := textfmt.Plural(verified.Count, "student", "students")
 	switch {
@@ -133,7 +133,7 @@ func Verification(out io.Writer, verified gradebook.Result, book class.Grades, c
 }
 
 // writeMoodleNotes says what Moodle does with an upload, where the worksheet does not show it.
-func writeMoodleNotes(out io.Writer, filled gradebook.Result, book class.Grades) {
+func writeMoodleNotes(out io.Writer, filled sheetroute.Result, book class.Grades) {
 	if len(filled.Reopened) > 0 {
 		fmt.Fprintln(out, "Moodle has reopened these submissions since their scores were written, and shows the grades only in its gradebook; check them there:")
 		for _, d := range filled.Reopened {
@@ -152,7 +152,7 @@ func writeMoodleNotes(out io.Writer, filled gradebook.Result, book class.Grades)
 }
 
 // writeTick names the box without which Moodle may skip rows of an upload, if there is something to upload.
-func writeTick(out io.Writer, filled gradebook.Result) {
+func writeTick(out io.Writer, filled sheetroute.Result) {
 	canFill := filled.HasDifference(func(d planreport.Difference) bool { return d.CanWrite })
 	if !filled.IsMoodle || len(filled.Changes) == 0 && !canFill && !filled.HasCorrections {
 		return
@@ -170,20 +170,20 @@ func writeTick(out io.Writer, filled gradebook.Result) {
 
 // writeCaveats is called if a grade sheet agrees with the final scores. It reminds the instructor of what the sheet cannot
 // show: whether students can see their grades and, on Canvas, whether work was handed in after the download.
-func writeCaveats(out io.Writer, verified gradebook.Result) {
+func writeCaveats(out io.Writer, verified sheetroute.Result) {
 	if !verified.IsMoodle {
 		fmt.Fprintln(out, "This sheet does not show work that was handed in after your download; to be sure, download the submissions again.")
 	}
 	fmt.Fprintln(out, "isrgrade does not know whether students can see their grades; you may still have to post or release them.")
 }
 
-func writeCells(w io.Writer, changes []gradebook.Change) {
+func writeCells(w io.Writer, changes []sheetroute.Change) {
 	for _, change := range changes {
 		fmt.Fprintf(w, "  %s: %s -> %s\n", cellLabel(change), textfmt.Visible(orEmpty(change.Old)), change.New)
 	}
 }
 
-func cellLabel(change gradebook.Change) string {
+func cellLabel(change sheetroute.Change) string {
 	label := fmt.Sprintf("line %d, %s", change.Line, change.Student)
 	if change.Name != "" {
 		label += " (" + change.Name + ")"

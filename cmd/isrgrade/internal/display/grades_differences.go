@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"isrgrade/grader/class"
-	"isrgrade/grader/class/attention"
-	"isrgrade/grader/class/planreport"
+	"isrgrade/grader/class/platform/planreport"
+	"isrgrade/grader/class/report/attention"
 	"isrgrade/grader/result"
 	"isrgrade/internal/textfmt"
 )

@@ -5,20 +5,20 @@ import (
 	"slices"
 
 	"isrgrade/grader/class"
-	"isrgrade/grader/class/gradeplan"
-	"isrgrade/grader/class/moodlebook"
-	"isrgrade/grader/class/planreport"
+	"isrgrade/grader/class/platform/gradeplan"
+	"isrgrade/grader/class/platform/moodleroute"
+	"isrgrade/grader/class/platform/planreport"
 	"isrgrade/internal/textfmt"
 )
 
 // This file has what "grades send" and "grades verify" print about Moodle's web service.
 
-func moodleList(out io.Writer, r moodlebook.Result, book class.Grades, command GradesCommand) differenceList {
+func moodleList(out io.Writer, r moodleroute.Result, book class.Grades, command GradesCommand) differenceList {
 	return differenceList{out: out, report: r.Report, book: book, command: command, isMoodle: true}
 }
 
 // MoodleChanges lists what "grades send" is about to write, and what it leaves.
-func MoodleChanges(out io.Writer, r moodlebook.Result, book class.Grades, command GradesCommand) {
+func MoodleChanges(out io.Writer, r moodleroute.Result, book class.Grades, command GradesCommand) {
 	l := moodleList(out, r, book, command)
 	var changes, pagesAlone []string
 	for _, w := range r.Writes {
@@ -60,7 +60,7 @@ func MoodleChanges(out io.Writer, r moodlebook.Result, book class.Grades, comman
 
 const maxNamedStudents = 20
 
-func describeWrite(w moodlebook.Write, item int) string {
+func describeWrite(w moodleroute.Write, item int) string {
 	it, old := w.Items[item], "(empty)"
 	if it.Grade.Points != nil {
 		old = it.Grade.Points.String()
@@ -76,7 +76,7 @@ func describeWrite(w moodlebook.Write, item int) string {
 
 // MoodleVerification writes how Moodle compares with the results. It does not repeat what [MoodleChanges] has written
 // about listed, which is the zero value if that was not called.
-func MoodleVerification(out io.Writer, r, listed moodlebook.Result, book class.Grades, command GradesCommand) {
+func MoodleVerification(out io.Writer, r, listed moodleroute.Result, book class.Grades, command GradesCommand) {
 	l := moodleList(out, r, book, command)
 	differences, unmatched := splitByRow(r.Differences)
 	students := textfmt.Plural(r.Count, "student", "students")
@@ -101,8 +101,8 @@ func MoodleVerification(out io.Writer, r, listed moodlebook.Result, book class.G
 		l.writeSettled()
 	}
 	l.writeChoice(news)
-	isListed := func(note moodlebook.Note) bool {
-		return slices.ContainsFunc(listed.Unsent, func(old moodlebook.Note) bool { return old.Kind == note.Kind })
+	isListed := func(note moodleroute.Note) bool {
+		return slices.ContainsFunc(listed.Unsent, func(old moodleroute.Note) bool { return old.Kind == note.Kind })
 	}
 	l.writeNotes(slices.DeleteFunc(slices.Clone(r.Unsent), isListed))
 	l.writeNotes(r.Arrival)
@@ -114,8 +114,8 @@ func MoodleVerification(out io.Writer, r, listed moodlebook.Result, book class.G
 }
 
 // adviseSending offers the command for the grades and pages that can still be sent.
-func (l differenceList) adviseSending(r moodlebook.Result, news []planreport.Difference, listed moodlebook.Result) {
-	isOfGroup := func(n moodlebook.Note) bool { return n.Kind == moodlebook.GroupWouldReopen }
+func (l differenceList) adviseSending(r moodleroute.Result, news []planreport.Difference, listed moodleroute.Result) {
+	isOfGroup := func(n moodleroute.Note) bool { return n.Kind == moodleroute.GroupWouldReopen }
 	hasGroup := slices.ContainsFunc(listed.Unsent, isOfGroup)
 	switch {
 	case slices.ContainsFunc(news, func(d planreport.Difference) bool { return d.CanWrite }) && !hasGroup:
@@ -125,11 +125,11 @@ func (l differenceList) adviseSending(r moodlebook.Result, news []planreport.Dif
 	}
 }
 
-func (l differenceList) writeNotes(notes []moodlebook.Note) {
+func (l differenceList) writeNotes(notes []moodleroute.Note) {
 	for _, note := range notes {
 		l.line("%s: %d", noteTitle(note.Kind), len(note.Students))
 		shown := note.Students
-		if !note.Kind.IsProblem() && note.Kind != moodlebook.Penalized {
+		if !note.Kind.IsProblem() && note.Kind != moodleroute.Penalized {
 			shown = []string{textfmt.FirstFew(shown, maxNamedStudents)}
 		}
 		for _, student := range shown {
@@ -138,29 +138,29 @@ func (l differenceList) writeNotes(notes []moodlebook.Note) {
 	}
 }
 
-func noteTitle(kind moodlebook.NoteKind) string {
-	return map[moodlebook.NoteKind]string{
-		moodlebook.NoFeedbackFiles: "no page, because the feedback type \"Feedback files\" is off in the assignment",
-		moodlebook.PageAfterReveal: "no page yet, because students could read it at once; send again after you have " +
+func noteTitle(kind moodleroute.NoteKind) string {
+	return map[moodleroute.NoteKind]string{
+		moodleroute.NoFeedbackFiles: "no page, because the feedback type \"Feedback files\" is off in the assignment",
+		moodleroute.PageAfterReveal: "no page yet, because students could read it at once; send again after you have " +
 			"revealed their identities",
-		moodlebook.PageAfterRelease: "no page yet, because it could replace a colleague's file that the marking " +
+		moodleroute.PageAfterRelease: "no page yet, because it could replace a colleague's file that the marking " +
 			"workflow hides; send again after the release",
-		moodlebook.PageWouldReopen: "no new page, because saving it would open the student's next attempt",
-		moodlebook.PageRefused:     "no page, because a file could not be transferred",
-		moodlebook.GroupWouldReopen: "groups that get no grade, because their members cannot be written together, " +
+		moodleroute.PageWouldReopen: "no new page, because saving it would open the student's next attempt",
+		moodleroute.PageRefused:     "no page, because a file could not be transferred",
+		moodleroute.GroupWouldReopen: "groups that get no grade, because their members cannot be written together, " +
 			"and the first would open the next attempt; grade them in Moodle",
-		moodlebook.ChangedMeanwhile: "not written, because something has changed in Moodle while this command ran",
-		moodlebook.NotSaved:         "not saved by Moodle",
-		moodlebook.Frozen: "not saved by Moodle, which from release 5.3 keeps a grade that is released or ready for " +
+		moodleroute.ChangedMeanwhile: "not written, because something has changed in Moodle while this command ran",
+		moodleroute.NotSaved:         "not saved by Moodle",
+		moodleroute.Frozen: "not saved by Moodle, which from release 5.3 keeps a grade that is released or ready for " +
 			"that; set the workflow back to \"In marking\", and send again",
-		moodlebook.Stranded: "grades that will not reach the gradebook, because Moodle has reopened the attempt " +
+		moodleroute.Stranded: "grades that will not reach the gradebook, because Moodle has reopened the attempt " +
 			"while it kept them back; release or reveal them, and send again",
-		moodlebook.LockedAtScore: "locked or overridden in the gradebook, which has the final score; " +
+		moodleroute.LockedAtScore: "locked or overridden in the gradebook, which has the final score; " +
 			"nothing is sent",
-		moodlebook.Unrevealed:       "grades that reach the gradebook once you reveal the students' identities",
-		moodlebook.Unreleased:       "grades that remain to be released in the marking workflow",
-		moodlebook.Penalized:        "grades that Moodle's late penalty has lowered",
-		moodlebook.GradebookDiffers: "grades that the gradebook does not have; look at its item for the assignment",
-		moodlebook.Hidden:           "grades that the gradebook hides from the students",
+		moodleroute.Unrevealed:       "grades that reach the gradebook once you reveal the students' identities",
+		moodleroute.Unreleased:       "grades that remain to be released in the marking workflow",
+		moodleroute.Penalized:        "grades that Moodle's late penalty has lowered",
+		moodleroute.GradebookDiffers: "grades that the gradebook does not have; look at its item for the assignment",
+		moodleroute.Hidden:           "grades that the gradebook hides from the students",
 	}[kind]
 }

@@ -6,7 +6,7 @@ import (
 	"io"
 
 	"isrgrade/grader/class"
-	"isrgrade/grader/class/pages"
+	"isrgrade/grader/class/report/pages"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/suggest"
 	"isrgrade/internal/textfmt"

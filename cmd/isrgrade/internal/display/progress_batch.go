@@ -10,9 +10,9 @@ import (
 	"github.com/schollz/progressbar/v3"
 
 	"isrgrade/grader/class"
-	"isrgrade/grader/class/assessment"
-	"isrgrade/grader/class/journal"
-	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/record/assessment"
+	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/store/journal"
 	"isrgrade/grader/result"
 	"isrgrade/internal/textfmt"
 )

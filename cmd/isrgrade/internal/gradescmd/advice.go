@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"isrgrade/cmd/isrgrade/internal/display"
-	"isrgrade/grader/class/planreport"
+	"isrgrade/grader/class/platform/planreport"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/suggest"
 	"isrgrade/internal/textfmt"

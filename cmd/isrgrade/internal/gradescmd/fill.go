@@ -20,8 +20,8 @@ import (
 	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
-	"isrgrade/grader/class/attention"
-	"isrgrade/grader/class/planreport"
+	"isrgrade/grader/class/platform/planreport"
+	"isrgrade/grader/class/report/attention"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/textfmt"
 )

@@ -11,8 +11,8 @@ import (
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
-	"isrgrade/grader/class/gradebook"
-	"isrgrade/grader/class/gradeplan"
+	"isrgrade/grader/class/platform/gradeplan"
+	"isrgrade/grader/class/platform/sheetroute"
 	"isrgrade/internal/inputfile"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/suggest"
@@ -27,7 +27,7 @@ type job struct {
 	book     class.Grades
 	sheet    string // the file that --sheet names, or else the remembered one
 	download []byte // its content
-	filled   gradebook.Result
+	filled   sheetroute.Result
 
 	isStored bool // the output folder now remembers the sheet and its flags
 }
@@ -88,7 +88,7 @@ func readResults(path string) (class.Grades, error) {
 	return book, setup.CheckSettingsApplied(book.Folder())
 }
 
-func (j *job) readSheet() (sheet *gradebook.Sheet, err error) {
+func (j *job) readSheet() (sheet *sheetroute.Sheet, err error) {
 	if j.sheet == "" {
 		if j.sheet, err = j.rememberedSheet(); err != nil {
 			return nil, err
@@ -97,7 +97,7 @@ func (j *job) readSheet() (sheet *gradebook.Sheet, err error) {
 	if j.download, err = inputfile.Read(j.sheet, class.MaxSheetSize); err != nil {
 		return nil, usage.Errorf("--sheet: %w", err)
 	}
-	sheet, err = gradebook.Read(j.sheet, j.download)
+	sheet, err = sheetroute.Read(j.sheet, j.download)
 	return sheet, usage.Wrap(err)
 }
 
@@ -119,7 +119,7 @@ func (j *job) rememberedSheet() (string, error) {
 	return paths[0], nil
 }
 
-func (j *job) options() gradebook.Options {
+func (j *job) options() sheetroute.Options {
 	ctx, last := j.ctx, j.book.LastFlags()
 	if ctx.IsSet("scale") {
 		last.Scale = ctx.Bool("scale")
@@ -127,7 +127,7 @@ func (j *job) options() gradebook.Options {
 	if ctx.IsSet("column") && ctx.String("column") == "" {
 		last.Column, last.PlainColumn = "", ""
 	}
-	return gradebook.Options{
+	return sheetroute.Options{
 		Choices: choices(ctx), Column: ctx.String("column"), Last: last, OnlyChanges: ctx.Bool("write-changes"),
 		WasWritten: j.book.HasFilled(j.download), Age: osfile.Age(j.sheet),
 	}

@@ -16,8 +16,8 @@ import (
 	"isrgrade/cmd/isrgrade/internal/moodlelogin"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
-	"isrgrade/grader/class/gradeplan"
-	"isrgrade/grader/class/moodlebook"
+	"isrgrade/grader/class/platform/gradeplan"
+	"isrgrade/grader/class/platform/moodleroute"
 	"isrgrade/internal/suggest"
 	"isrgrade/internal/textfmt"
 )
@@ -28,7 +28,7 @@ type moodleJob struct {
 	ctx *cli.Context
 
 	book    class.Grades
-	moodle  *moodlebook.Book
+	moodle  *moodleroute.Book
 	choices gradeplan.Choices
 }
 
@@ -69,7 +69,7 @@ func verifyMoodle(c *console.Console, ctx *cli.Context, book class.Grades) error
 	if err != nil {
 		return err
 	}
-	return j.verify(moodlebook.Result{})
+	return j.verify(moodleroute.Result{})
 }
 
 // newMoodleJob logs in, and reads the grades.
@@ -92,7 +92,7 @@ func newMoodleJob(c *console.Console, ctx *cli.Context, book class.Grades) (*moo
 	return j, exit.ClassError(moodlelogin.Explain(err))
 }
 
-func (j *moodleJob) plan() (moodlebook.Result, error) {
+func (j *moodleJob) plan() (moodleroute.Result, error) {
 	planned, err := j.moodle.Plan(j.book.Class(), j.book.GradeHistory(), j.choices)
 	return planned, exit.ClassError(err)
 }
@@ -115,7 +115,7 @@ func (j *moodleJob) confirm() bool {
 }
 
 // write sends the changes. The user may change a score in another terminal, both at the question and during the writes.
-func (j *moodleJob) write(planned moodlebook.Result) error {
+func (j *moodleJob) write(planned moodleroute.Result) error {
 	if err := j.book.CheckCurrent(); err != nil {
 		return exit.ClassError(fmt.Errorf("nothing is sent: %w", err))
 	}
@@ -138,7 +138,7 @@ func (j *moodleJob) write(planned moodlebook.Result) error {
 }
 
 // verify compares what was last read with the results. The argument listed is the plan that send has printed.
-func (j *moodleJob) verify(listed moodlebook.Result) error {
+func (j *moodleJob) verify(listed moodleroute.Result) error {
 	verified, err := j.plan()
 	if err != nil {
 		return err
@@ -153,7 +153,7 @@ func (j *moodleJob) verify(listed moodlebook.Result) error {
 	return err
 }
 
-func (j *moodleJob) remember(r moodlebook.Result) error {
+func (j *moodleJob) remember(r moodleroute.Result) error {
 	defer j.c.DelayExit()()
 	err := j.book.RememberMoodle(j.moodle, r, j.choices, config.FindTrack)
 	display.EditedCSV(j.c.Stderr, j.book.EditedCSV)

@@ -11,8 +11,8 @@ import (
 	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader/class/attention"
-	"isrgrade/grader/class/planreport"
+	"isrgrade/grader/class/platform/planreport"
+	"isrgrade/grader/class/report/attention"
 	"isrgrade/internal/suggest"
 	"isrgrade/internal/textfmt"
 )

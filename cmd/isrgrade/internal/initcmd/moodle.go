@@ -13,7 +13,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/moodlelogin"
 	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader/class/moodle"
+	"isrgrade/grader/class/platform/moodle"
 	"isrgrade/grader/result"
 	"isrgrade/internal/textfmt"
 )

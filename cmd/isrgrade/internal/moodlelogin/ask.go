@@ -8,7 +8,7 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader/class/moodle"
+	"isrgrade/grader/class/platform/moodle"
 	"isrgrade/internal/textfmt"
 )
 

@@ -16,7 +16,7 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/console"
-	"isrgrade/grader/class/moodle"
+	"isrgrade/grader/class/platform/moodle"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/testing/fakemoodle"
 )

@@ -9,7 +9,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader/class/moodle"
+	"isrgrade/grader/class/platform/moodle"
 	"isrgrade/internal/textfmt"
 )
 

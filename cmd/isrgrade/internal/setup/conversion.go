@@ -4,7 +4,7 @@ import (
 	"path/filepath"
 
 	"isrgrade/cmd/isrgrade/internal/console"
-	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/store/folder"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/textfmt"
 )

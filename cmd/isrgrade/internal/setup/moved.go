@@ -5,7 +5,7 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/grader/class"
-	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/store/manifest"
 	"isrgrade/internal/osfile"
 )
 

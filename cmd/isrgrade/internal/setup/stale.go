@@ -6,8 +6,8 @@ import (
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
-	"isrgrade/grader/class/attention"
-	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/store/manifest"
 	"isrgrade/internal/textfmt"
 )
 

@@ -1,0 +1,107 @@
+package gradeplan
+
+import (
+	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/record/uploaded"
+	"isrgrade/grader/result"
+)
+
+// An Assignment is what a platform says about one assignment. A sheet and a web service both give this.
+type Assignment struct {
+	Max       result.Points // 0 if the platform states none
+	Features  Features
+	Students  []Student
+	Directory Directory
+}
+
+// Features are the differences between platforms that the plan must respect.
+type Features struct {
+	// ShowsWork is set if the platform tells who has handed in, so that a zero of its own needs no second look.
+	ShowsWork bool
+	// ShowsLockedGrades is set if the grade of a locked student is the one that counts. Otherwise it may be another.
+	ShowsLockedGrades bool
+	// HidesPenalty is set if the platform may deduct points for late work without showing that in the grade.
+	HidesPenalty bool
+	// HasScale is set if the assignment takes words instead of points, and EnforcesMax if it takes no bonus.
+	HasScale, EnforcesMax bool
+	// IsOwnList is set if no platform holds the grades, so that a zero must be written every time. IsRoster is set if
+	// that list does not even show the grades that were written before.
+	IsOwnList, IsRoster bool
+	// MayBeSameVersion reports whether two values of [Student.Version] can stand for the same moment. Only a platform
+	// that sets [Status.IsReopened] needs it.
+	MayBeSameVersion func(a, b string) bool
+}
+
+// A Student is one person who gets a grade. Each member of a group is one.
+type Student struct {
+	// Ref has the student's name and keys, and what the [History] is to keep about the work. The plan sets its ID.
+	Ref uploaded.Row
+	// ShownID is the first key as the platform writes it, by which the user may name the student too.
+	ShownID string
+	Status  Status
+	// Version is opaque, and changes with the work or the attempt. It is "" if the platform does not tell.
+	Version string
+	Grade   uploaded.Grade
+
+	IsLocked bool // the grade cannot be changed
+	IsStaff  bool // the person need not hand anything in
+	// IsOutdated is set if the platform is known to have had a later grade than Grade.
+	IsOutdated bool
+}
+
+// A Status is what the platform says about a student's work. The zero value says nothing.
+type Status struct {
+	HasNothing bool // the platform confirms that nothing was handed in
+	IsHandedIn bool // there is a draft or a submission, perhaps in an earlier attempt
+	IsReopened bool // an earlier attempt was handed in, and the new one is still empty
+	NeedsGrade bool // the platform shows a mark for ungraded work in place of the grade, or beside it
+	IsLate     bool
+	// HasChangedWork is set if the platform knows that its work is not the version that was graded.
+	HasChangedWork bool
+	// HasEarlierGrade is set if the newest attempt has no grade, and the gradebook still has that of an earlier one.
+	HasEarlierGrade bool
+
+	HasExtension  bool
+	HasOwnDueDate bool
+	// MayHandIn is set if the student may still have time, or may have work that the other fields do not show.
+	MayHandIn bool
+}
+
+// isBlank reports whether the platform shows nothing at all in place of the grade.
+func (s Student) isBlank() bool {
+	return s.Grade.Points == nil && s.Grade.Text == "" && !s.Status.NeedsGrade
+}
+
+// Has reports whether the student's grade is the given points, at the platform's precision.
+func (s Student) Has(points result.Points) bool {
+	return s.Grade.Points != nil && s.Grade.Agrees(points, s.Grade.Max)
+}
+
+// A Directory finds the students of an [Assignment], by their indices. It does no I/O.
+type Directory interface {
+	// Match returns a match for each author of a submission, or one for its whole group.
+	Match(Authorship) []Match
+	// Find returns the students who may be a person of whom only an id and perhaps a name are known.
+	Find(students.Person) (found []int, isExact bool)
+}
+
+// An Authorship says who has handed in a piece of work, which need not have a result.
+type Authorship struct {
+	ID, Name, Email string
+	Keys            []string // further ids and logins, which a roster supplied
+	Members         []string // the ids of a group's members
+	Program         string   // the name of the file or folder
+	IsFile          bool
+}
+
+// A Match says which students an author is.
+type Match struct {
+	ID       string // the author's
+	Students []int  // none if the author is unknown
+	// Likely has the students whom the work of an unknown author names. Possible has all whose work it may be.
+	Likely, Possible []int
+	// MayBeAnybodys is set if nothing narrows down an unknown author, and MayBeOfGroup if further authors are unknown.
+	MayBeAnybodys, MayBeOfGroup bool
+	// Note and Advice are for the instructor, if the match has failed or is doubtful. The plan only passes them on.
+	Note, Advice string
+}

@@ -1,0 +1,153 @@
+package mirror
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"isrgrade/grader/class/platform/moodle"
+	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/internal/intake/downloadname"
+	"isrgrade/internal/lists"
+	"isrgrade/internal/textfmt"
+)
+
+// This file turns Moodle's replies into an index. It does no I/O.
+
+// A reading is a class as Moodle showed it at one time.
+type reading struct {
+	class *moodle.ClassState
+	due   map[int64]time.Time // each student's own date; it lacks those that could not be read
+	now   time.Time
+}
+
+// A description is an index with the rest of a mirror's content.
+type description struct {
+	Index
+	roster []byte
+	files  map[string][]moodle.File // by the name of a submission's folder
+	late   map[int64]string         // by user id
+}
+
+// describe returns what the mirror of a class must hold.
+func (r reading) describe(earlier Earlier) *description {
+	d := &description{Title: r.class.Name, files: map[string][]moodle.File{}, late: map[int64]string{}}
+	people := earlier.People(r.class)
+	section := new(Section)
+	for _, s := range r.class.Students {
+		id, folder := earlier.place(r.class, s)
+		person := people[s.UserID].Student()
+		section.IDs = append(section.IDs, id)
+		section.Keys = append(section.Keys, person.Keys...)
+		section.Keys = append(section.Keys, students.OtherID(person.ID))
+		if note := whyNoProgram(s.Work); note != "" || !s.Work.HasWork() {
+			d.addMissing(person, note, r.whyNoZero(s))
+			continue
+		}
+		if students.Index(d.Submissions, id) < 0 {
+			version := students.Version{Moodle: s.Work.Version(), Changed: s.Newest.TimeModified.Unix()}
+			d.Submissions = append(d.Submissions, students.Student{ID: id, Program: folder, Version: version})
+			d.files[folder] = s.Work.Files()
+		}
+		submission := &d.Submissions[students.Index(d.Submissions, id)]
+		addAuthor(submission, person, s, r.class.TeamSubmission)
+		d.addStatus(submission, s, r, earlier)
+	}
+	if r.class.IsPartial {
+		d.Section = section
+	}
+	order := downloadname.IDOrder()
+	slices.SortFunc(d.Submissions, func(a, b students.Student) int { return order(a.ID, b.ID) })
+	d.roster = rosterOf(r.class, people, d.late)
+	return d
+}
+
+// whyNoProgram returns why some work cannot be graded, or "".
+func whyNoProgram(work moodle.SubmissionRecord) string {
+	switch files := work.Files(); {
+	case work.HasWork() && len(files) == 0:
+		return students.TextAlone
+	case sizeOf(files) > moodle.MaxFileSize:
+		return "handed in more than " + textfmt.Size(moodle.MaxFileSize, " ") + ", which is not downloaded"
+	}
+	return ""
+}
+
+func sizeOf(files []moodle.File) (size int64) {
+	for _, file := range files {
+		size += file.Size
+	}
+	return size
+}
+
+func (r reading) whyNoZero(s moodle.Student) string {
+	if due, isKnown := r.due[s.UserID]; isKnown {
+		return moodle.WhyNoZero(r.class.Assignment, due, r.now)
+	}
+	return "the student's due date cannot be read"
+}
+
+func (d *description) addMissing(person students.Student, note, whyNoZero string) {
+	d.Gaps.Missing = append(d.Gaps.Missing, students.Person{ID: person.ID, Name: person.Name, Note: note})
+	if whyNoZero != "" {
+		d.Gaps.WithoutZero = append(d.Gaps.WithoutZero, students.Person{ID: person.ID, Note: whyNoZero})
+	}
+}
+
+func addAuthor(submission *students.Student, person students.Student, s moodle.Student, isGroup bool) {
+	submission.Keys = lists.AppendNew(submission.Keys, person.Keys...)
+	if !isGroup {
+		submission.Name, submission.Email = person.Name, person.Email
+		return
+	}
+	member := students.Member{ID: person.ID, Name: person.Name, Email: person.Email}
+	submission.Members = append(submission.Members, member)
+	submission.Name = students.JoinNames(submission.Members)
+	submission.Aliases = []string{groupName(s)}
+}
+
+// addStatus notes whether the work is a draft, and whether it is late for one of its authors. If that student's date
+// cannot be read, unchanged work stays as late as it was.
+func (d *description) addStatus(submission *students.Student, s moodle.Student, r reading, earlier Earlier) {
+	if s.Work.IsDraft() {
+		d.Gaps.Drafts = lists.AppendNew(d.Gaps.Drafts, students.Person{ID: submission.ID})
+	}
+	due, isKnown := r.due[s.UserID]
+	late := lateText(s.Work.Lateness(due))
+	last := students.Index(earlier.Submissions, submission.ID)
+	if !isKnown && last >= 0 && earlier.Submissions[last].Version.Moodle == submission.Version.Moodle {
+		late = earlier.Submissions[last].Late
+	}
+	if guess := lateText(s.Work.Lateness(r.class.DueDate)); !isKnown && late == "" && guess != "" {
+		d.Gaps.MayBeLate = lists.AppendNew(d.Gaps.MayBeLate, students.Person{ID: submission.ID, Note: guess})
+	}
+	d.late[s.UserID] = late
+	submission.Late = cmp.Or(submission.Late, late)
+}
+
+// lateText words a delay as Moodle's worksheet does, so that a deduction stays current when a class changes its route.
+// It has the largest unit and the next one, as in "3 days 2 hours late".
+func lateText(delay time.Duration) (text string) {
+	const day = 24 * time.Hour
+	sizes := []time.Duration{365 * day, day, time.Hour, time.Minute, time.Second}
+	names := []string{"year", "day", "hour", "min", "sec"}
+	first := slices.IndexFunc(sizes, func(size time.Duration) bool { return delay >= size })
+	if first < 0 {
+		return ""
+	}
+	for i := first; i < min(first+2, len(sizes)); i++ {
+		if count := int64(delay / sizes[i]); count > 0 {
+			text += textfmt.Plural(count, names[i], names[i]+"s") + " "
+		}
+		delay %= sizes[i]
+	}
+	return text + "late"
+}
+
+// dueNote says why some due dates are unknown, and what follows from that.
+func dueNote(unknown int, err error) string {
+	const text = "the due date of %s cannot be read, so isrgrade calls no new work of theirs late, " +
+		"and gives no zero: %v"
+	return fmt.Sprintf(text, textfmt.Plural(unknown, "student", "students"), err)
+}

@@ -1,0 +1,186 @@
+package moodleroute
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"isrgrade/grader/class/platform/gradeplan"
+	"isrgrade/grader/class/platform/moodle"
+	"isrgrade/grader/class/report/pages"
+	"isrgrade/grader/result"
+)
+
+// This file turns a plan into the forms that are saved in Moodle. It does no I/O.
+
+// A Write saves the grading form of one student, or that of a whole group.
+type Write struct {
+	Items []gradeplan.Item // those of the students who get it
+	Grade *result.Points   // nil if the page goes alone
+	Page  *pages.Page      // nil if the grade goes alone
+	// OpensAttempt is set if Moodle may answer it with a new attempt. UsesEmptyAttempt is set if the student has handed
+	// in nothing for the present one, which is then lost. A grade for an earlier attempt would not reach the gradebook.
+	OpensAttempt, UsesEmptyAttempt bool
+	// InGradebook has for each item the grade that the write replaces in the gradebook, or nil. It may be that of an
+	// earlier attempt. It is set only with Grade.
+	InGradebook []*result.Points
+
+	students []*student
+	attempt  int
+}
+
+// schedule sets r.Writes, and notes what cannot be written.
+func (b *Book) schedule(r *Result) {
+	for _, members := range b.units() {
+		var all Write
+		for _, at := range members {
+			all.students = append(all.students, b.students[at])
+			all.Items = append(all.Items, r.Plan.Items[at])
+		}
+		b.scheduleUnit(r, all)
+	}
+}
+
+// units returns the indices of the students who share a submission, in the order of their first members.
+func (b *Book) units() (all [][]int) {
+	indexOf := map[int64]int{}
+	for at, s := range b.students {
+		unit, isKnown := indexOf[s.GroupID]
+		if !isKnown || !b.Live.TeamSubmission {
+			unit = len(all)
+			indexOf[s.GroupID] = unit
+			all = append(all, nil)
+		}
+		all[unit] = append(all[unit], at)
+	}
+	return all
+}
+
+func (b *Book) scheduleUnit(r *Result, unit Write) {
+	if unit.Grade = commonGrade(unit.Items); unit.Grade != nil && b.canWriteOnce(unit.students) {
+		r.Writes = append(r.Writes, b.withPage(r, b.forNewestAttempt(unit)))
+		return
+	}
+	var writes []Write
+	for i, s := range unit.students {
+		w := Write{Items: unit.Items[i : i+1], Grade: unit.Items[i].Write, students: []*student{s}}
+		if w.Grade != nil {
+			writes = append(writes, b.forNewestAttempt(w))
+		} else if w = b.pageAlone(r, w); w.Page != nil {
+			r.Writes = append(r.Writes, w)
+		}
+	}
+	if slices.ContainsFunc(writes, func(w Write) bool { return w.OpensAttempt }) {
+		r.Unsent = addNote(r.Unsent, GroupWouldReopen, unit.students[0].groupLabel())
+		return
+	}
+	for _, w := range writes {
+		r.Writes = append(r.Writes, b.withPage(r, w))
+	}
+}
+
+// canWriteOnce reports whether one form may be saved for all members. Moodle then copies the first one's comment, files
+// and state of the workflow to the others, also to those whom the teacher cannot see.
+func (b *Book) canWriteOnce(members []*student) bool {
+	if b.Live.TeamSubmission && b.Live.IsPartial {
+		return false
+	}
+	first := members[0]
+	differs := func(s *student) bool {
+		hasOtherState := b.Live.MarkingWorkflow && s.WorkflowState != first.WorkflowState
+		return hasOtherState || b.mayHaveUnseenFiles(s, s.Newest.Attempt) ||
+			!hasSameFeedback(s.Status.Newest, first.Status.Newest)
+	}
+	return len(members) == 1 || !slices.ContainsFunc(members, differs)
+}
+
+func hasSameFeedback(a, b moodle.Attempt) bool {
+	isSame := func(a, b moodle.File) bool {
+		isSameUpload := a.TimeModified.Equal(b.TimeModified) || isPageName(a.Name)
+		return a.Folder+a.Name == b.Folder+b.Name && a.Size == b.Size && isSameUpload
+	}
+	return a.Comment() == b.Comment() && slices.EqualFunc(a.FeedbackFiles(), b.FeedbackFiles(), isSame)
+}
+
+// commonGrade returns the grade that is to be written, if all others get it too or have it as their score already.
+func commonGrade(items []gradeplan.Item) *result.Points {
+	first := slices.IndexFunc(items, func(it gradeplan.Item) bool { return it.Write != nil })
+	if first < 0 {
+		return nil
+	}
+	grade := items[first].Write
+	for _, it := range items {
+		getsIt := it.Write != nil && *it.Write == *grade
+		hasIt := it.HasScore && it.Has(*grade) && !it.IsLocked
+		hasSamePage := it.ID() == items[first].ID() || it.Results == nil && items[first].Results == nil
+		if !getsIt && !hasIt || !hasSamePage {
+			return nil
+		}
+	}
+	return grade
+}
+
+func (b *Book) forNewestAttempt(w Write) Write {
+	newest := w.students[0].Newest
+	w.attempt = newest.Attempt
+	w.OpensAttempt = opensAttempt(b.Live.Assignment, newest.Attempt, *w.Grade)
+	w.UsesEmptyAttempt = w.OpensAttempt && !newest.HasWork()
+	for _, s := range w.students {
+		w.InGradebook = append(w.InGradebook, s.inGradebook())
+	}
+	return w
+}
+
+// opensAttempt reports whether saving the form of the newest attempt may open another one.
+func opensAttempt(a moodle.Assignment, attempt int, grade result.Points) bool {
+	if a.MaxAttempts >= 0 && attempt+1 >= a.MaxAttempts {
+		return false
+	}
+	if a.AttemptReopenMethod != "untilpass" {
+		return a.AttemptReopenMethod == "automatic"
+	}
+	pass, err := strconv.ParseFloat(strings.Replace(a.GradeToPass, ",", ".", 1), 64)
+	// A late penalty may take the grade below the mark.
+	return err != nil || pass > 0 && (grade < *pointsOf(pass, true) || a.GradePenalty)
+}
+
+// pageAlone returns the write of a changed page beside a grade that is the final score. It has no page if there is none
+// to send.
+func (b *Book) pageAlone(r *Result, w Write) Write {
+	it, s := w.Items[0], w.students[0]
+	if !it.HasScore || it.IsLocked || b.Log.pageOf(s) == b.Pages[it.ID()].Digest {
+		return w
+	}
+	w.attempt, _ = s.gradedAttempt(b.Live.Assignment)
+	w = b.withPage(r, w)
+	if w.Page != nil && w.attempt == s.Newest.Attempt && opensAttempt(b.Live.Assignment, w.attempt, *it.Grade.Points) {
+		r.Unsent = addNote(r.Unsent, PageWouldReopen, s.label())
+		w.Page = nil
+	}
+	return w
+}
+
+// withPage adds the students' page to a write, or else notes why it cannot be sent.
+func (b *Book) withPage(r *Result, w Write) Write {
+	page, hasPage := b.Pages[w.Items[0].ID()]
+	if !hasPage || len(w.Items[0].Results) == 0 {
+		return w
+	}
+	isUnseen := func(s *student) bool { return b.mayHaveUnseenFiles(s, w.attempt) }
+	var reason NoteKind
+	switch {
+	case !b.Live.TakesFeedbackFiles():
+		reason = NoFeedbackFiles
+	case b.Live.IsBlind():
+		reason = PageAfterReveal
+	case slices.ContainsFunc(w.students, isUnseen):
+		reason = PageAfterRelease
+	default:
+		w.Page = &page
+		return w
+	}
+	for _, s := range w.students {
+		r.Unsent = addNote(r.Unsent, reason, s.label())
+	}
+	return w
+}

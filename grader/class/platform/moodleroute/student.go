@@ -1,0 +1,127 @@
+package moodleroute
+
+import (
+	"cmp"
+	"math"
+	"time"
+
+	"isrgrade/grader/class/platform/gradeplan"
+	"isrgrade/grader/class/platform/moodle"
+	"isrgrade/grader/class/platform/planreport"
+	"isrgrade/grader/class/record/uploaded"
+	"isrgrade/grader/result"
+)
+
+// This file turns what Moodle says about a student into the types that any platform gives. It does no I/O.
+
+// A student is a participant with the grades that were last read.
+type student struct {
+	moodle.Student
+	person Person
+
+	record    moodle.Grade // that of the newest attempt, which may have only feedback
+	hasRecord bool
+	item      moodle.GradebookItem
+	hasItem   bool
+	// whyNoZero says why a due date forbids a zero, or is "". whyNoOwnZero leaves out those of the other members.
+	whyNoZero, whyNoOwnZero string
+}
+
+// setRecord takes the first of the grades that is for the newest attempt. In a group's assignment, the list of grades
+// may have none, or that of an earlier attempt.
+func (s *student) setRecord(grades ...moodle.Grade) {
+	s.record, s.hasRecord = moodle.Grade{}, false
+	for _, grade := range grades {
+		if grade.UserID == s.UserID && grade.Attempt == s.Newest.Attempt {
+			s.record, s.hasRecord = grade, true
+			return
+		}
+	}
+}
+
+func (s *student) label() string { return s.person.Person().Label() }
+
+func (s *student) isLocked() bool {
+	return s.item.IsLocked || s.item.IsItemLocked || s.item.IsOverridden
+}
+
+// isUnreleased reports whether a marking workflow keeps the student's grade and feedback back.
+func (s *student) isUnreleased(a moodle.Assignment) bool {
+	return a.MarkingWorkflow && s.WorkflowState != "released"
+}
+
+// mayBeFrozen reports whether a marking workflow is past the point at which Moodle 5.3 takes a correction.
+func (s *student) mayBeFrozen(a moodle.Assignment) bool {
+	return a.MarkingWorkflow && (s.WorkflowState == "released" || s.WorkflowState == "readyforrelease")
+}
+
+// gradedAttempt returns the attempt whose grade counts, and that grade. A grade may open an empty attempt, and then
+// still counts. It no longer does once that attempt has work, or if saving a comment there has emptied the gradebook.
+func (s *student) gradedAttempt(a moodle.Assignment) (attempt int, grade *result.Points) {
+	if grade = pointsOf(s.record.Points()); grade != nil || s.Newest.HasWork() {
+		return s.Newest.Attempt, grade
+	}
+	if s.hasItem && s.item.Grade == nil && !a.IsBlind() && !s.isUnreleased(a) {
+		return s.Newest.Attempt, nil
+	}
+	attempt = s.Work.Attempt
+	for _, earlier := range s.Status.Previous {
+		if points := pointsOf(earlier.Grade.Points()); points != nil && earlier.Submission.Attempt >= attempt {
+			attempt, grade = earlier.Submission.Attempt, points
+		}
+	}
+	return attempt, grade
+}
+
+// inGradebook returns the final grade, or nil.
+func (s *student) inGradebook() *result.Points {
+	if s.item.Grade == nil {
+		return nil
+	}
+	return pointsOf(*s.item.Grade, true)
+}
+
+func pointsOf(grade float64, isSet bool) *result.Points {
+	if !isSet {
+		return nil
+	}
+	return new(result.Points(math.Round(100 * grade))) // Points counts hundredths.
+}
+
+// forPlan returns the student as the plan needs to know them.
+func (s *student) forPlan(a moodle.Assignment) gradeplan.Student {
+	grade := uploaded.Grade{Max: *pointsOf(a.MaxGrade, true)}
+	_, grade.Points = s.gradedAttempt(a)
+	if s.isLocked() {
+		grade.Points = s.inGradebook()
+	}
+	version := s.Work.Version()
+	return gradeplan.Student{
+		Ref: uploaded.Row{Student: s.person.Student}, ShownID: s.person.Keys[0],
+		Version: version, Grade: grade, IsLocked: s.isLocked(),
+		Status: gradeplan.Status{
+			HasNothing:      !s.Work.HasWork(),
+			IsHandedIn:      s.Work.HasWork(),
+			HasChangedWork:  version != s.person.Graded && (s.person.Graded != "" || len(s.Work.Files()) > 0),
+			HasEarlierGrade: grade.Points == nil && s.Newest.Attempt > 0 && s.inGradebook() != nil,
+			HasExtension:    s.Extension.After(time.Now()),
+			HasOwnDueDate:   s.whyNoZero != "",
+			MayHandIn:       s.whyNoZero != "",
+		},
+	}
+}
+
+// shown returns the words for what Moodle has of the student.
+func (s *student) shown(grade uploaded.Grade) planreport.Shown {
+	shown := planreport.Shown{NoZero: s.whyNoZero, Status: s.whyNoZero}
+	if s.Work.HasWork() {
+		shown.Status = s.Work.Status
+		shown.NoZero = "the student has handed in something"
+	}
+	if grade.Points != nil {
+		shown.Grade = grade.Points.String()
+	}
+	return shown
+}
+
+func (s *student) groupLabel() string { return cmp.Or(s.GroupName, "Default group") }

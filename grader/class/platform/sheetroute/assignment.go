@@ -1,0 +1,125 @@
+package sheetroute
+
+import (
+	"cmp"
+
+	"isrgrade/grader/class/platform/gradeplan"
+	"isrgrade/grader/class/platform/gradesheet"
+	"isrgrade/grader/class/platform/planreport"
+	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/uploaded"
+	"isrgrade/grader/result"
+)
+
+// This file reads one column of a sheet into the types that any platform gives.
+
+// A column is the column of a sheet that takes the points.
+type column struct {
+	*Sheet
+	at       int    // the index
+	id       string // see [column.idOf]
+	platform platform
+	max      maximum
+	step     result.Points // the unit to which Moodle rounds grades; 0 for other sheets
+	// isUniform is set if each grade has as many decimals as the maximum.
+	isUniform       bool
+	hasDecimalComma bool
+}
+
+func (s *Sheet) newColumn(at int, sheetMax maximum) *column {
+	c := &column{Sheet: s, at: at, platform: s.platformOf(at), max: sheetMax}
+	c.id = c.idOf(at)
+	c.hasDecimalComma = s.usesDecimalComma(at, sheetMax)
+	var decimals int
+	decimals, c.isUniform = s.decimals(at, sheetMax)
+	if c.platform == moodle {
+		c.step = []result.Points{100, 10, 1}[min(decimals, 2)] // Points counts hundredths.
+	}
+	return c
+}
+
+func (c *column) origin() Origin {
+	return Origin{
+		Source: c.file, Column: c.list.Header.Text(c.at),
+		IsDownload: c.isDownloaded(c.at), IsMoodle: c.platform == moodle, IsPlain: c.isOwnList(), IsRoster: c.isRoster,
+		// A download from Brightspace has no sign that is known to tell it from a filled file.
+		HasExportedNumbers: c.isUniform || c.platform == brightspace,
+		AllowsOnlyChanges:  c.allowsPartial(),
+	}
+}
+
+func (c *column) isOwnList() bool { return c.isRoster || c.isPlain() && !c.isDownloaded(c.at) }
+
+// isWorksheetGrade reports whether the column is the one that Moodle's import reads. That import skips some grades in
+// silence; see process_import_grades in mod/assign/feedback/offline/locallib.php.
+func (c *column) isWorksheetGrade() bool { return c.at == c.list.Worksheet.GradeColumn }
+
+// readAssignment returns what the column says. It refuses a worksheet that is older than one in known.
+func (c *column) readAssignment(class gradeplan.ClassWork, known uploaded.Rows) (gradeplan.Assignment, error) {
+	directory := c.newDirectory(class, known)
+	refs, err := c.readRefs(directory.submissions, known)
+	if err != nil {
+		return gradeplan.Assignment{}, err
+	}
+	worksheet := c.list.Worksheet // A column's index is -1 if it is absent.
+	a := gradeplan.Assignment{Max: c.max.points, Directory: directory}
+	a.Features = gradeplan.Features{
+		ShowsWork:        c.platform == moodle,
+		HidesPenalty:     c.platform == moodle,
+		HasScale:         c.isWorksheetGrade() && worksheet.ScaleColumn >= 0,
+		EnforcesMax:      c.isWorksheetGrade() && worksheet.MaximumColumn >= 0 && c.max.points > 0,
+		IsOwnList:        c.isOwnList(),
+		IsRoster:         c.isRoster,
+		MayBeSameVersion: uploaded.MayBeSameDate,
+	}
+	for at, student := range c.list.Students {
+		a.Students = append(a.Students, gradeplan.Student{
+			Ref: refs[at], ShownID: student.DisplayID, Status: c.statusOf(student), Version: student.Modified,
+			Grade:    c.grade(student.Row.Text(c.at)),
+			IsLocked: student.Locked && c.isWorksheetGrade(), IsStaff: !c.list.MustHandIn(student),
+		})
+	}
+	return a, nil
+}
+
+func (c *column) statusOf(student gradesheet.Student) gradeplan.Status {
+	whyNoZero, _ := c.list.WhyNoZero(student)
+	return gradeplan.Status{
+		HasNothing:    student.NoSubmission,
+		IsHandedIn:    student.HandedIn,
+		IsReopened:    student.Reopened,
+		NeedsGrade:    needsGrading.MatchString(student.Row.Text(c.at)),
+		IsLate:        c.lateness(student) != "",
+		HasExtension:  student.Extension != "",
+		HasOwnDueDate: student.OwnDueDate != "",
+		MayHandIn:     whyNoZero != "",
+	}
+}
+
+// lateness returns how late Moodle's worksheet calls a student's work, or "".
+func (c *column) lateness(student gradesheet.Student) string {
+	if c.list.ParticipantPrefix() == "" {
+		return ""
+	}
+	return student.Late
+}
+
+// terms returns the words in which a plan for the column is described.
+func (c *column) terms() planreport.Terms {
+	t := planreport.Terms{
+		Place: "the sheet", Cell: "cell", Platform: "Moodle", NoStudent: "no row of the sheet matches",
+		Write: "fill this sheet, and upload it", WriteZero: "fill with --zero-missing",
+		Download: uploaded.DownloadAgain, Number: c.formatPoints, HasStatus: c.list.Worksheet.HasStatus(),
+	}
+	for _, student := range c.list.Students {
+		shown := planreport.Shown{Status: cmp.Or(student.Status, student.Extension)}
+		if cell := student.Row.Text(c.at); !isBlank(cell) {
+			shown.Grade = cell
+		}
+		shown.NoZero, shown.NoZeroAdvice = c.list.WhyNoZero(student)
+		shown.Lateness = decision.Status{Late: c.lateness(student), MayBeLate: student.MayBeLate, Draft: student.Draft}
+		t.HasStatus = t.HasStatus || shown.Lateness.Late != ""
+		t.Students = append(t.Students, shown)
+	}
+	return t
+}

@@ -1,0 +1,43 @@
+package students
+
+import (
+	"isrgrade/grader/class/platform/gradesheet"
+	"isrgrade/internal/inputfile"
+)
+
+// A Roster is the parsed list of the students who are enrolled in a course.
+type Roster struct {
+	file string
+	list *gradesheet.List
+}
+
+// IsWorksheet reports whether the roster is Moodle's grading worksheet.
+func (r *Roster) IsWorksheet() bool { return r.list.IsWorksheet() }
+
+// ParseRoster reads the content of a roster's file. Errors in it are *inputfile.Error.
+func ParseRoster(file string, content []byte) (*Roster, error) {
+	list, problem := parseList(content)
+	if problem != nil {
+		return nil, problem.In(file)
+	}
+	return &Roster{file, list}, nil
+}
+
+func parseList(content []byte) (*gradesheet.List, *inputfile.Error) {
+	switch format := gradesheet.WorkbookFormat(content); format {
+	case "": // not a workbook
+		text, problem := inputfile.Text(content)
+		if problem != nil {
+			problem.Remedy = `save the file as "CSV UTF-8"`
+			return nil, problem
+		}
+		return gradesheet.FromCSV(text)
+	case gradesheet.XLSX:
+		return gradesheet.FromXLSX(content)
+	default:
+		return nil, inputfile.ErrorAt(1, "this is "+format, `save it as "CSV UTF-8" or .xlsx`)
+	}
+}
+
+// List returns the roster's table.
+func (r *Roster) List() *gradesheet.List { return r.list }

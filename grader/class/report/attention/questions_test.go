@@ -1,0 +1,162 @@
+package attention
+
+import (
+	"strings"
+	"testing"
+
+	"isrgrade/grader/class/record/assessment"
+	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/record/uploaded"
+	"isrgrade/grader/result"
+)
+
+func TestAQuestionGivesWayToAMoreSpecificOne(t *testing.T) {
+	for _, test := range []struct {
+		name     string
+		ask      func(StudentRecord) []Question
+		replaces func(*Summary)
+	}{
+		{"crashes, and a low score", askCrashes, func(s *Summary) { s.Score = 1000 }},
+		{"a further trace, and edited cases", askUnscoredTrace, func(s *Summary) { s.EditedCases = "fails them" }},
+		{"a gap, and the output penalty", askHiddenGap, func(s *Summary) { s.ScoreIfFixed = new(result.Hundred) }},
+	} {
+		s := Summary{
+			Program: "a.c", Score: 6000, MaxScore: 10000,
+			Crashes: "it crashes", FailsUnscored: true, HiddenGap: "a gap", HasOutputPenalty: true,
+		}
+		alone := test.ask(StudentRecord{Result: &s})
+		test.replaces(&s)
+		if got := test.ask(StudentRecord{Result: &s}); len(alone) != 1 || got != nil {
+			t.Errorf("%s: asks %d questions, and then %d", test.name, len(alone), len(got))
+		}
+	}
+}
+
+func TestWhenAStudentOfTheRosterIsListedAsMissing(t *testing.T) {
+	handedIn := uploaded.Rows{{Snapshot: uploaded.Snapshot{IsHandedIn: true}}}
+	accepted := uploaded.Rows{{Accepted: new(uploaded.Acceptance)}}
+	entry := func(kind decision.EntryKind, stays bool) []decision.Entry {
+		return []decision.Entry{{Kind: kind, NotDismissible: stays}}
+	}
+	const plain, inWorksheet, unlisted = "", "the worksheet shows a submission", "unlisted"
+	for _, test := range []struct {
+		name, note string
+		record     StudentRecord
+		want       string
+	}{
+		{"nothing else is known", "", StudentRecord{}, plain},
+		{"the row is accepted", "", StudentRecord{Rows: accepted}, unlisted},
+		{"and there is a result", "", StudentRecord{Rows: accepted, Result: new(Summary)}, plain},
+		{"the worksheet has work", "", StudentRecord{Rows: handedIn}, inWorksheet},
+		{"it is typed text", "typed text", StudentRecord{Rows: handedIn}, "typed text"},
+		{
+			"fill has said so", "", StudentRecord{Rows: handedIn, Entries: entry(decision.KindNoSubmission, true)},
+			unlisted,
+		},
+		{
+			"fill ran before that", "", StudentRecord{Rows: handedIn,
+				Entries: entry(decision.KindNoSubmission, false)}, inWorksheet,
+		},
+		{
+			"it said something else", "", StudentRecord{Rows: handedIn, Entries: entry(decision.KindMatch, true)},
+			inWorksheet,
+		},
+	} {
+		test.record.Missing = &students.Person{ID: "ada", Note: test.note}
+		got := unlisted
+		if asked := askMissing(test.record); asked != nil {
+			got = asked[0].Problem
+		}
+		if got != test.want {
+			t.Errorf("%s: got %q, want %q", test.name, got, test.want)
+		}
+	}
+}
+
+func TestAnotherProgramIsSuggestedOnlyIfItCanEarnPoints(t *testing.T) {
+	for doubt, want := range map[result.Doubt]bool{
+		{Program: "b.c"}: true, {}: false, {Kind: result.DoubtUnused, Program: "b.c"}: false,
+	} {
+		got := askDoubts(StudentRecord{Result: &Summary{Program: "a.c", Doubts: []result.Doubt{doubt}}})
+		if strings.Contains(got[0].Advice, "--program") != want {
+			t.Errorf("%+v: the advice is %q", doubt, got[0].Advice)
+		}
+	}
+}
+
+func TestANewerSubmissionIsAskedAboutUntilItIsAccepted(t *testing.T) {
+	row := uploaded.Row{Submission: uploaded.SubmissionState{IsNewer: true}}
+	r := StudentRecord{Result: &Summary{Program: "a.c"}, Rows: uploaded.Rows{row}}
+	before := askNewer(r)
+	r.Decision = &decision.Decision{}
+	r.Decision.Seen.SheetEntries = []string{decision.ResubmissionKey(row)}
+	if after := askNewer(r); len(before) != 1 || after != nil {
+		t.Errorf("asks %d questions, and then %d", len(before), len(after))
+	}
+}
+
+func TestOnlyADeductionIsBlamedForAFinalZero(t *testing.T) {
+	for _, isSet := range []bool{false, true} {
+		a := assessment.Assessment{FinalScore: new(result.Points), PointsSet: isSet}
+		a.Result.Score = 500
+		if got := causeOfZero(a, nil); strings.Contains(got, "deduction") == isSet {
+			t.Errorf("with points set: %t, the cause is %q", isSet, got)
+		}
+	}
+}
+
+func TestOnlyAStudentWithPointsAndNoProgramIsAbsent(t *testing.T) {
+	for _, s := range []Summary{{Program: "a.c", PointsSet: true}, {}} {
+		if s.IsAbsent() {
+			t.Errorf("%+v is absent", s)
+		}
+	}
+}
+
+func TestMoodlesDoubtfulLatenessIsAskedAboutOnlyIfNothingSettlesIt(t *testing.T) {
+	for _, test := range []struct {
+		name, mayBeLate, late string
+		ada                   adasRecord
+		want                  int
+	}{
+		{"an override may apply", "1 day late", "", adasRecord{}, 1},
+		{"the work is in time", "", "", adasRecord{}, 0},
+		{"it is late in any case", "1 day late", "1 day late", adasRecord{}, 0},
+		{"there is no program", "1 day late", "", adasRecord{noResult: true}, 0},
+	} {
+		r := test.ada.build()
+		r.Status.MayBeLate, r.Status.Late = test.mayBeLate, test.late
+		if got := askMayBeLate(r); len(got) != test.want {
+			t.Errorf("%s: asks %+v", test.name, got)
+		}
+	}
+}
+
+func TestWhichQuestionOffersADeductionOrAZero(t *testing.T) {
+	if (adasRecord{flaky: true}).hasQuestion(func(q Question) bool { return q.CanDeduct }) {
+		t.Error("a deduction is offered for work that is in time")
+	}
+	for withoutZero, want := range map[*students.Person]bool{nil: true, {Note: "has an extension"}: false} {
+		r := StudentRecord{ID: "ada", Missing: new(students.Person), WithoutZero: withoutZero}
+		if got := Conclude(r).Questions; len(got) != 1 || got[0].CanZero != want {
+			t.Errorf("with %v: asks %+v", withoutZero, got)
+		}
+	}
+}
+
+func TestOnlyAKnownCauseIsNamedForANewProgram(t *testing.T) {
+	for _, test := range []struct {
+		summary Summary
+		want    string
+	}{
+		{Summary{MaxScore: 10000, Cause: "it crashes"}, "the cause: it crashes"},
+		{Summary{MaxScore: 10000, FirstFinding: "it shrinks early"}, "its first finding: it shrinks early"},
+		{Summary{MaxScore: 10000}, ""},
+		{Summary{MaxScore: 10000, Cause: "the disk is full", Verdict: result.JudgeError}, ""},
+	} {
+		if got := test.summary.newFaults(); got != test.want {
+			t.Errorf("got %q, want %q", got, test.want)
+		}
+	}
+}

@@ -1,0 +1,216 @@
+package attention
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"isrgrade/grader/class/record/assessment"
+	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/store/manifest"
+	"isrgrade/grader/result"
+)
+
+func TestWhichScoreIsAskedAboutAsZeroLowOrCostly(t *testing.T) {
+	for _, test := range []struct {
+		name                 string
+		measured             result.Points
+		cause, costly        string
+		isSet                bool
+		asLow, asCostlyFault string
+	}{
+		{"a zero", 0, "it crashes", "", false, decision.KeyZero, ""},
+		{"a zero without a cause", 0, "", "", false, "", ""},
+		{"a low score", 1000, "", "a typo", false, decision.KeyCostlyFault, ""},
+		{"points replace it", 1000, "", "a typo", true, "", ""},
+		{"a costly fault", 6000, "", "a typo", false, "", decision.KeyCostlyFault},
+		{"points make up for it", 6000, "", "a typo", true, "", ""},
+		{"a deduction takes everything", 6000, "a deduction", "", false, decision.KeyZeroByDeduction, ""},
+	} {
+		s := Summary{Program: "a.c", Score: test.measured, MaxScore: 10000, Cause: test.cause, PointsSet: test.isSet}
+		s.CostlyFault.Cause = test.costly
+		keyOf := func(asked []Question) string { return append(asked, Question{})[0].key }
+		r := StudentRecord{Result: &s}
+		low, costly := keyOf(askLowScore(r)), keyOf(askCostlyFault(r))
+		if low != test.asLow || costly != test.asCostlyFault {
+			t.Errorf("%s: asks %q and %q", test.name, low, costly)
+		}
+	}
+}
+
+func TestPointsMustIncludeADeductionThatIsGivenOrDue(t *testing.T) {
+	for _, test := range []struct {
+		name   string
+		record StudentRecord
+		want   bool
+	}{
+		{"on time", StudentRecord{}, false},
+		{"late", StudentRecord{Status: decision.Status{Late: "1 day"}}, true},
+		{"a deduction", StudentRecord{Decision: &decision.Decision{Deduct: new(result.Points(500))}}, true},
+		{"another decision", StudentRecord{Decision: &decision.Decision{}}, false},
+	} {
+		if got := test.record.askForPoints("", "")[0].Offer.ReplacesDeduction; got != test.want {
+			t.Errorf("%s: got %t", test.name, got)
+		}
+	}
+}
+
+func TestWhichCopiedResultsCountAsDecided(t *testing.T) {
+	for _, test := range []struct {
+		name                    string
+		isReviewed, isSet, want bool
+		doubt                   string
+	}{
+		{"no decision", false, false, false, ""},
+		{"accepted", true, false, true, ""},
+		{"points", false, true, true, ""},
+		{"points, and a doubt about the files", false, true, true, result.DoubtUnused},
+		{"outdated points", false, true, false, assessment.DoubtOverride},
+		{"an outdated review", false, true, false, assessment.DoubtReview},
+	} {
+		a := assessment.Assessment{Reviewed: test.isReviewed, PointsSet: test.isSet, Program: "a.c"}
+		a.Doubts = []result.Doubt{{Kind: test.doubt}}
+		s := Summarize(a)
+		if s.IsDecided != test.want || unlessDecided(StudentRecord{Result: &s}) == test.want {
+			t.Errorf("%s: is decided: %t", test.name, s.IsDecided)
+		}
+		if !unlessDecided(StudentRecord{Result: &s, Decision: new(decision.Decision)}) {
+			t.Errorf("%s: the result overrules the output folder's decision", test.name)
+		}
+	}
+}
+
+// casesOf returns a case for each letter: P passes, F fails, and C crashes. Those after the blank are hidden. If
+// isVaried is set, each of them is a variation of the visible case at its position.
+func casesOf(letters string, isVaried bool) (all []result.CaseResult) {
+	verdicts := map[rune]result.Verdict{'P': result.Accepted, 'F': result.WrongAnswer, 'C': result.RunTimeError}
+	for part, word := range strings.Split(letters, " ") {
+		for i, letter := range word {
+			c := result.CaseResult{Name: fmt.Sprint(part, i), Hidden: part == 1, Verdict: verdicts[letter]}
+			if c.Hidden && isVaried {
+				c.VariationOf = fmt.Sprint(0, i)
+			}
+			all = append(all, c)
+		}
+	}
+	return all
+}
+
+func TestWithoutVariationsOnlyAnExtremeGapIsReported(t *testing.T) {
+	for _, test := range []struct {
+		cases        string
+		verdict      result.Verdict
+		editedFailed int
+		want         bool
+	}{
+		{"PP FF", result.WrongAnswer, 0, true},
+		{"PP PF", result.WrongAnswer, 0, false},
+		{"PF FF", result.WrongAnswer, 0, false},
+		{"PP", result.Accepted, 0, false},
+		{"PP FF", result.JudgeError, 0, false},
+		{"PP FF", result.WrongAnswer, 20, false},
+	} {
+		var r result.Result
+		r.Cases = casesOf(test.cases, false)
+		r.Verdict = test.verdict
+		r.Edited = &result.EditedCases{Run: 20, Failed: test.editedFailed}
+		if got := HiddenGap(r); (got != "") != test.want {
+			t.Errorf("%+v: got %q", test, got)
+		}
+	}
+}
+
+func TestWhichVariationsAGapIsBlamedOn(t *testing.T) {
+	for letters, want := range map[string]string{
+		"PPPF FFPP": "passes 3 visible cases, but fails 2 of them with other numbers",
+		"PFFF FPPP": "fails 3 visible cases, but passes 3 of them with other numbers",
+	} {
+		var r result.Result
+		r.Cases = casesOf(letters, true)
+		for i := range r.Cases {
+			r.Cases[i].MaxScore = result.Hundred / 8
+		}
+		if got := HiddenGap(r); got != want {
+			t.Errorf("%s: got %q, want %q", letters, got, want)
+		}
+	}
+}
+
+func TestWhichCrashesCountTowardMostCases(t *testing.T) {
+	for _, test := range []struct {
+		cases                           string
+		hasPenalty, passesIfFixed, want bool
+	}{
+		{"CCP", false, false, true},
+		{"FFP", false, false, false},
+		{"CCP", false, true, true},
+		{"CCP", true, false, true},
+		{"CCP", true, true, false},
+		{"P CC", false, false, true},
+		{"P CC", true, false, false},
+	} {
+		var r result.Result
+		r.Score, r.Cases = 1000, casesOf(test.cases, false)
+		if test.hasPenalty {
+			r.OutputPenalty = new(result.Points(1000))
+		}
+		for i := range r.Cases {
+			r.Cases[i].PassesIfFixed = test.passesIfFixed
+		}
+		if got := frequentEnding(r, result.RunTimeError, "crashes"); (got != "") != test.want {
+			t.Errorf("%+v: got %q", test, got)
+		}
+	}
+}
+
+func TestWhatIsSaidOfAClassAsAWhole(t *testing.T) {
+	for _, test := range []struct {
+		count               int // of the four students, those with an executable, another track and a pinned commit
+		accepted            string
+		names, warns, lists bool
+	}{{0, "", false, false, false}, {1, "", true, false, false}, {2, "", false, false, true},
+		{3, "", false, true, true}, {3, "produce", false, false, true}, {4, "", false, true, false}} {
+		class := Index{Notices: Notices{AcceptedTrack: test.accepted, Versions: map[string]students.Version{}}}
+		for i := range 4 {
+			s := Summary{ID: fmt.Sprint(i), Language: "C", Prebuilt: i < test.count}
+			if s.Prebuilt {
+				s.AlsoTrack = "produce"
+			}
+			class.Summaries = append(class.Summaries, s)
+			class.Notices.Versions[s.ID] = students.Version{Commit: "c0ffee", IsPinned: s.Prebuilt}
+		}
+		got := strings.Join(append(class.Remarks(), class.otherTrackWarning()...), "\n")
+		if strings.Contains(got, "an executable") != test.names || strings.Contains(got, "exercise") != test.warns ||
+			strings.Contains(got, "have not done so") != test.lists {
+			t.Errorf("%+v: got %q", test, got)
+		}
+	}
+}
+
+func TestWhichStudentsOfARunHaveNoResultOrNoUseForTheirDecision(t *testing.T) {
+	five := new(result.Points(500))
+	m := manifest.Manifest{
+		Submissions: []students.Student{{ID: "ada", Program: "a.c"}, {ID: "ben", Program: "b.c"}},
+		Ungraded:    []string{"ada"},
+	}
+	store := decision.Store{}.Clone()
+	decided := map[string]decision.Adjustment{"ben": {Deduct: five}, "cy": {Deduct: five}, "dan": {Note: "ill"}}
+	for id, set := range decided {
+		store.Add(decision.Record{Kind: decision.Commanded, Student: students.Student{ID: id}, Adjustment: set})
+	}
+	got := IndexOf(m, store, nil).Notices
+	if fmt.Sprint(got.WithoutResult) != "[ada]" || len(got.UnusedDecisions) != 1 || got.UnusedDecisions[0].ID != "cy" ||
+		got.Entries != nil {
+		t.Errorf("got %+v", got)
+	}
+	m.Ungraded = nil
+	elsewhere := 0
+	for index := 1; index <= 2; index++ {
+		m.Shard = manifest.Shard{Index: index, Count: 2}
+		elsewhere += len(IndexOf(m, decision.Store{}.Clone(), nil).Notices.WithoutResult)
+	}
+	if elsewhere != len(m.Submissions) {
+		t.Errorf("two shards lack %d results; want each in one", elsewhere)
+	}
+}

@@ -1,0 +1,43 @@
+package manifest
+
+import (
+	"slices"
+
+	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/students"
+)
+
+// Decisions returns each student's command as a [decision.Decision] for the reports, by student id.
+func (m Manifest) Decisions(store decision.Store) map[string]decision.Decision {
+	all := map[string]decision.Decision{}
+	submitted, known := students.NewDirectory(m.Submissions), m.Directory(store)
+	for id, c := range store.Commands {
+		set := c.Adjustment.In(m.Total)
+		d := decision.Decision{
+			Seen: c.Facts, Now: store.Shown[id], Does: set.Describe(),
+			Points: set.Points, Deduct: set.Deduct, Total: m.Total,
+			ChosenAt:       store.ChosenAt(id),
+			CanUndo:        set.ChangesGrade(),
+			ChoosesProgram: set.Program != "",
+			Pending:        m.IsPending(id, set.Program),
+		}
+		if !set.ChangesGrade() {
+			d.Does = c.Describe()
+		}
+		if student, found := submitted.Find(id); !found {
+			d.Name = known.Person(id, "").Name
+		} else if set.Program != "" && student.Choice == "" {
+			d.Does = set.DescribeWithoutProgram()
+		}
+		all[id] = d
+	}
+	return all
+}
+
+// IsPending reports whether the program that is chosen for a student differs from the choice that this run graded, so
+// that another run is needed. An empty program means that isrgrade chooses. IsPending returns false for a student
+// without a submission.
+func (m Manifest) IsPending(id, program string) bool {
+	return program != m.Programs[id] &&
+		slices.ContainsFunc(m.Submissions, func(s students.Student) bool { return s.ID == id && !s.IsAbsent() })
+}
