@@ -39,6 +39,7 @@ type sandboxConfig struct {
 	Landlock bool
 	Scratch  string   // the working directory of programs, as a path inside the sandbox
 	Writable []string // the folders, Scratch among them, that a program may write to
+	Hide     []string // the files that a program cannot read or start at LevelFull; see installedGraders
 	// Base is an existing folder on which the sandbox's root directory is mounted while it is being
 	// built. It is used only at LevelFull.
 	Base string

@@ -50,6 +50,7 @@ func startSandbox(ctx context.Context, options Options, level Level, spec Spec, 
 		Level: level, Spec: resolvePaths(spec), Limits: limits,
 		Landlock: level >= LevelRestricted && restrict.LandlockABI() >= restrict.MinimumABI,
 		Base:     tempDir(options), Scratch: sandboxScratch, Writable: temporaryFolders(spec),
+		Hide: installedGraders(options, spec.Argv[0]),
 	}}
 	s.chooseScratchPath(options)
 	if err := s.start(ctx, options); err != nil {

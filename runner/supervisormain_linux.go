@@ -131,7 +131,7 @@ func buildRoot(config sandboxConfig) error {
 	}
 	return view.Build(view.Plan{
 		Base: config.Base, System: SystemPaths(), Read: config.Spec.Read, Write: config.Spec.Write,
-		Temporary: config.Writable, Size: config.Limits.Scratch,
+		Hide: config.Hide, Temporary: config.Writable, Size: config.Limits.Scratch,
 	})
 }
 

@@ -1,5 +1,13 @@
 package runner
 
+import (
+	"os"
+	"path/filepath"
+
+	"isrgrade/internal/lists"
+	"isrgrade/internal/osfile"
+)
+
 // SystemPaths returns what every program may read and execute: system programs, libraries, and
 // the few settings that loaders and runtimes need. None holds user data or secrets.
 func SystemPaths() []string {
@@ -13,6 +21,24 @@ func SystemPaths() []string {
 		"/etc/java-21-openjdk", "/etc/java-25-openjdk",
 		"/sys/devices/system/cpu", "/sys/kernel/mm/transparent_hugepage",
 	}
+}
+
+// installedGraders returns the real paths of this executable, and of each isrgrade on PATH or in a system folder of
+// programs. They know the right answers, so programs must not reach them. The command itself is left out, because a
+// user may check "isrgrade expect" on purpose.
+func installedGraders(options Options, command string) (graders []string) {
+	const systemFolders = "/usr/local/bin:/usr/local/sbin:/usr/bin:/usr/sbin:/bin:/sbin:"
+	candidates := []string{"/proc/self/exe", options.Executable}
+	for _, folder := range filepath.SplitList(systemFolders + os.Getenv("PATH")) {
+		candidates = append(candidates, filepath.Join(folder, "isrgrade"))
+	}
+	for _, candidate := range candidates {
+		file, err := filepath.EvalSymlinks(candidate)
+		if err == nil && osfile.IsFile(file) && !osfile.SameFile(file, command) {
+			graders = lists.AppendNew(graders, file)
+		}
+	}
+	return graders
 }
 
 // publicProcFiles returns the files in /proc that runtimes read and that reveal nothing about

@@ -26,7 +26,6 @@ type attackTargets struct {
 	unixListeners []*net.UnixListener
 	victim        *exec.Cmd
 	marker        string
-	shmBefore     string // System V memory before the test
 }
 
 func newAttackTargets(t *testing.T) *attackTargets {
@@ -58,7 +57,6 @@ func newAttackTargets(t *testing.T) *attackTargets {
 	w.copyBuild(t)
 	w.restore(t)
 	w.listen(t)
-	w.shmBefore = systemVMemory(t)
 	t.Cleanup(w.close)
 	return w
 }
@@ -251,16 +249,10 @@ func (w *attackTargets) checkNoLeftovers(t *testing.T) {
 	if err != nil || bytes.Contains(mounts, []byte("isrgrade")) {
 		t.Errorf("mounts are left (%v)", err)
 	}
-	if now := systemVMemory(t); now != w.shmBefore {
-		t.Errorf("System V memory is left:\n%s", now)
+	// Other programs on the machine may use System V memory too, so only the hostile program's key is looked up.
+	const key = 0x15a6ade // see shares_memory in testdata/hostile/linger.c
+	if id, err := unix.SysvShmGet(key, 0, 0); err == nil {
+		t.Error("System V memory is left")
+		_, _ = unix.SysvShmCtl(id, unix.IPC_RMID, nil) // It would fail every later test.
 	}
-}
-
-func systemVMemory(t *testing.T) string {
-	t.Helper()
-	text, err := os.ReadFile("/proc/sysvipc/shm")
-	if err != nil {
-		t.Logf("System V memory cannot be inspected: %v", err)
-	}
-	return string(text)
 }

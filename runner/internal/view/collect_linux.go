@@ -18,6 +18,7 @@ type visiblePath struct {
 	mountFD    int // descriptor of the mount, -1 for a link
 	isFolder   bool
 	linkTarget string
+	hidden     []string // the files of [Plan.Hide] that the mount would show, by their paths in the sandbox
 }
 
 // The attributes with which read-only paths, writable paths and device files are mounted in the sandbox.
@@ -37,6 +38,7 @@ func collect(plan Plan) ([]visiblePath, error) {
 			if err != nil {
 				return err
 			}
+			p.hidden = shownBy(p, plan.Hide)
 			all = append(all, p)
 		}
 		return nil
@@ -77,6 +79,21 @@ func openPath(path string, attributes uint64) (visiblePath, error) {
 		return visiblePath{}, fmt.Errorf("%s: %w", path, err)
 	}
 	return p, nil
+}
+
+// shownBy returns the paths under which the mount p shows any of the files. They differ from the files' own paths if
+// the path of p leads through a link.
+func shownBy(p visiblePath, files []string) (shown []string) {
+	source, err := filepath.EvalSymlinks(p.path)
+	if err != nil || p.mountFD < 0 {
+		return nil
+	}
+	for _, file := range files {
+		if within(file, source) {
+			shown = append(shown, p.path+strings.TrimPrefix(file, source))
+		}
+	}
+	return shown
 }
 
 func closeAll(all []visiblePath) {

@@ -53,5 +53,6 @@ func cover(path string, folder bool) error {
 	if err != nil {
 		return fmt.Errorf("cover %s: %w", filepath.Base(path), err)
 	}
-	return nil
+	// A writable mount would let a program change the mode and the times of the machine's /dev/null.
+	return setAttributes(unix.AT_FDCWD, path, 0, device)
 }

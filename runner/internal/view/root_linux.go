@@ -91,6 +91,11 @@ func (r *newRoot) attach(p visiblePath) error {
 	if err != nil {
 		return fmt.Errorf("attach the mount: %w", err)
 	}
+	for _, file := range p.hidden {
+		if err := cover(r.hostPath(file), false /* folder */); err != nil {
+			return err
+		}
+	}
 	return nil
 }
 

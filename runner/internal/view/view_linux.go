@@ -25,6 +25,8 @@ type Plan struct {
 	// Read lists paths that are visible read-only, and Write lists paths that are writable. All must
 	// exist.
 	Read, Write []string
+	// Hide lists files, by their paths without links, that are covered wherever a visible folder would show them.
+	Hide []string
 	// Temporary lists folders on each of which an empty, world-writable tmpfs is mounted.
 	Temporary []string
 	// Size is the capacity of each temporary folder, in bytes.
