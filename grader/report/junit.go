@@ -27,6 +27,7 @@ func WriteJUnitWith(w io.Writer, r result.Result, options Options) error {
 type SuiteOptions struct {
 	Name       string
 	Score      result.Points
+	HasNoScore bool // the grader has failed, and the instructor has set no points
 	Properties []Fact
 }
 
@@ -103,13 +104,14 @@ type xmlFault struct {
 
 // stageSuites returns a suite for the whole submission (score, diagnosis, build), followed
 // by one per stage.
-func stageSuites(result result.Result, options Options) []xmlSuite {
-	suites := []xmlSuite{summarySuite(result, SuiteOptions{Name: result.Program, Score: result.Score})}
-	for _, stage := range result.Stages {
-		suite := xmlSuite{Name: wording.StageName(stage), Properties: points(stage.Score, stage.MaxScore)}
-		for _, c := range result.Cases {
+func stageSuites(r result.Result, options Options) []xmlSuite {
+	hasNoScore := r.Verdict == result.JudgeError
+	suites := []xmlSuite{summarySuite(r, SuiteOptions{Name: r.Program, Score: r.Score, HasNoScore: hasNoScore})}
+	for _, stage := range r.Stages {
+		suite := xmlSuite{Name: wording.StageName(stage), Properties: points(stage.Score, stage.MaxScore, hasNoScore)}
+		for _, c := range r.Cases {
 			if c.Stage == stage.ID {
-				suite.add(junitCase(result, c, options))
+				suite.add(junitCase(r, c, options))
 			}
 		}
 		suites = append(suites, suite)
@@ -178,7 +180,7 @@ func junitCase(r result.Result, c result.CaseResult, options Options) xmlCase {
 }
 
 func properties(result result.Result, options SuiteOptions) []xmlProperty {
-	all := points(options.Score, result.MaxScore)
+	all := points(options.Score, result.MaxScore, options.HasNoScore)
 	for _, d := range diagnoses(result) {
 		all = append(all, xmlProperty{string(d.Kind), d.summary})
 	}
@@ -195,6 +197,9 @@ func properties(result result.Result, options SuiteOptions) []xmlProperty {
 	return all
 }
 
-func points(score, maxScore result.Points) []xmlProperty {
+func points(score, maxScore result.Points, hasNoScore bool) []xmlProperty {
+	if hasNoScore {
+		return []xmlProperty{{"max_score", maxScore.String()}}
+	}
 	return []xmlProperty{{"score", score.String()}, {"max_score", maxScore.String()}}
 }

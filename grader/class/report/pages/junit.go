@@ -18,7 +18,7 @@ func WriteJUnit(w io.Writer, results resultSeq) error {
 		if err != nil {
 			return fmt.Errorf("read the results: %w", err)
 		}
-		suite := report.SuiteOptions{Name: a.DisplayName(), Score: a.Score()}
+		suite := report.SuiteOptions{Name: a.DisplayName(), Score: a.Score(), HasNoScore: !a.HasScore()}
 		if a.ID != "" && a.ID != suite.Name {
 			suite.Name += " (" + a.ID + ")"
 		}
