@@ -17,11 +17,14 @@ import (
 var ErrNoCase = errors.New("no case is called")
 
 // ChooseCases returns the named cases. A name is "3-shrink/exactly-lag-max" or just the
-// part after the slash.
+// part after the slash. A whole name wins over such a part of another.
 func ChooseCases(track *cases.Track, all []cases.Case, names []string) ([]cases.Case, error) {
 	var chosen []cases.Case
 	for _, name := range names {
-		i := slices.IndexFunc(all, func(c cases.Case) bool { return hasName(c.Name, name) || hasName(c.SecretName, name) })
+		i := slices.IndexFunc(all, func(c cases.Case) bool { return c.Name == name })
+		if i < 0 {
+			i = slices.IndexFunc(all, func(c cases.Case) bool { return hasName(c.Name, name) || hasName(c.SecretName, name) })
+		}
 		if i < 0 {
 			return nil, usage.Errorf("%w %q%s", ErrNoCase, name, nearestCase(track, all, name))
 		}

@@ -60,3 +60,15 @@ func TestWhichCasesANameSelects(t *testing.T) {
 		}
 	}
 }
+
+func TestAWholeNameWinsOverAPartOfAnother(t *testing.T) {
+	all := []cases.Case{{Name: "1-log/g1"}, {Name: "hidden/1", SecretName: "g1"}, {Name: "g1"}, {Name: "3-shrink/g1"}}
+	for range all {
+		all = append(all[1:], all[0])
+		for _, c := range all {
+			if chosen, err := ChooseCases(&defaultTrack().Track, all, []string{c.Name}); err != nil || chosen[0].Name != c.Name {
+				t.Errorf("%s selects %v (%v)", c.Name, chosen, err)
+			}
+		}
+	}
+}
