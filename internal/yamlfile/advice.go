@@ -53,6 +53,10 @@ func (f File) checkNoBreakSpace(line int, text string) error {
 // a table that accepts arbitrary keys.
 func (f File) checkKeys() error {
 	for _, tok := range lexer.Tokenize(string(f.Text)) {
+		if isDecimalComma(tok) {
+			const text = "%s:%d: a comma separates keys here; write the number with a point, as %s.%s"
+			return fmt.Errorf(text, f.Name, tok.Position.Line, tok.Prev.Value, tok.Next.Value)
+		}
 		if tok.Type != token.StringType || tok.NextType() != token.MappingValueType {
 			continue
 		}
@@ -61,6 +65,13 @@ func (f File) checkKeys() error {
 		}
 	}
 	return nil
+}
+
+// isDecimalComma reports whether tok is the comma in {key: 12,5}, where YAML would take 5 for a key without a value.
+func isDecimalComma(tok *token.Token) bool {
+	return tok.Type == token.CollectEntryType &&
+		tok.PreviousType() == token.IntegerType && tok.Prev.PreviousType() == token.MappingValueType &&
+		tok.NextType() == token.IntegerType && tok.Next.NextType() != token.MappingValueType
 }
 
 // textOfLine returns the line with the given number, counted from 1, or "" if there is none.

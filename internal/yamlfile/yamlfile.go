@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -40,7 +41,18 @@ func New(name string, text []byte, help string) (File, error) {
 	if countEntries(text) > maxEntries {
 		return File{}, fmt.Errorf("%s: it has more than %d keys, lists and items; %s", name, maxEntries, help)
 	}
-	return File{name, text, help}, nil
+	return File{name, WithoutEmptyDocuments(text), help}, nil
+}
+
+var emptyDocument = regexp.MustCompile(`(?m)^---((?:[ \t\r]*(?:#.*)?\n)+---)`)
+
+// WithoutEmptyDocuments turns the marker of each empty document into a comment, which keeps all positions. The YAML
+// library would silently stop reading there.
+func WithoutEmptyDocuments(text []byte) []byte {
+	for emptyDocument.Match(text) {
+		text = emptyDocument.ReplaceAll(text, []byte("#--$1"))
+	}
+	return text
 }
 
 // maxEntries limits the number of keys, lists and items in a file. Its purpose is to limit the depth of

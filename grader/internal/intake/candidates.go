@@ -40,7 +40,7 @@ func (p Part) candidates(renamed bool) []Candidate {
 		submission := toolchain.Submission{Path: p.Path, Program: &program}
 		candidate := Candidate{Part: p, Upload: p.upload, Submission: submission}
 		name := program.Name
-		if withoutTxt(name) != name { // leader.py.txt is listed as leader.py, from the copy without .txt
+		if sourceName(name) != name { // leader.py.txt is listed as leader.py, from the copy without .txt
 			continue
 		}
 		switch {

@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"unicode"
 
 	"isrgrade/grader/internal/intake/archive"
 	"isrgrade/internal/osfile"
@@ -43,7 +44,7 @@ func (u *unpacker) cleanCopy(part Part) (archives, txtSources []string, err erro
 			archives = append(archives, name)
 		case strings.EqualFold(path.Ext(name), ".jar"):
 			u.jars = append(u.jars, jar{file, Part{Label: path.Join(part.Label, name), upload: part.upload}})
-		case withoutTxt(name) != name:
+		case sourceName(name) != name:
 			txtSources = append(txtSources, name)
 			// The student has added .txt to a source file, as in leader.py.txt. The caller also tries it under its name without
 			// .txt. Clear the permission to execute, so that the .txt file itself does not count as a second program.
@@ -98,18 +99,21 @@ func (u *unpacker) copyRenamed(root string, txtSources []string) (string, error)
 	})
 	for _, name := range txtSources {
 		file := filepath.Join(target, name)
-		if info, missing := os.Lstat(withoutTxt(file)); missing != nil || !info.IsDir() {
-			err = errors.Join(err, restorePermission(file), os.Rename(file, withoutTxt(file)))
+		if info, missing := os.Lstat(sourceName(file)); missing != nil || !info.IsDir() {
+			err = errors.Join(err, restorePermission(file), os.Rename(file, sourceName(file)))
 		}
 	}
 	return target, err
 }
 
-// withoutTxt turns a name like leader.py.txt into leader.py. Some editors add the .txt extension, and
-// so do students whose platform refuses source files.
-func withoutTxt(name string) string {
-	stem := name[:len(name)-len(filepath.Ext(name))]
-	if strings.EqualFold(filepath.Ext(name), ".txt") && toolchain.IsSource(stem) {
+// sourceName turns a name like leader.py.txt into leader.py. Some editors add the .txt extension, and
+// so do students whose platform refuses source files. It also drops spaces after the extension, which nobody can see.
+func sourceName(name string) string {
+	stem := strings.TrimRightFunc(name, unicode.IsSpace)
+	if strings.EqualFold(filepath.Ext(stem), ".txt") {
+		stem = stem[:len(stem)-len(".txt")]
+	}
+	if toolchain.IsSource(stem) {
 		return stem
 	}
 	return name

@@ -160,7 +160,7 @@ func mayBePartOfProgram(name string, isExecutable bool) bool {
 	switch {
 	case strings.Contains("/"+name, "/."), toolchain.IsGrader(name):
 		return false
-	case toolchain.IsSource(withoutTxt(name)), slices.Contains(strings.Fields(buildFiles), path.Base(name)):
+	case toolchain.IsSource(sourceName(name)), slices.Contains(strings.Fields(buildFiles), path.Base(name)):
 		return true
 	case archive.Extension(name) != "", path.Ext(name) == ".jar":
 		return true

@@ -160,7 +160,7 @@ func withNeutralName(uploads []Upload) []Upload {
 		return uploads
 	}
 	only := uploads[0]
-	only.As = neutralName(only.As, filepath.Ext(withoutTxt(only.As)))
+	only.As = neutralName(only.As, filepath.Ext(sourceName(only.As)))
 	return []Upload{only}
 }
 

@@ -1,16 +1,21 @@
 package intake
 
 import (
+	"bytes"
 	"cmp"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
 
 	"github.com/goccy/go-yaml"
+
+	"isrgrade/internal/yamlfile"
 )
 
 // gradescopeMetadata is the file in a Gradescope export that lists the submitters of each
@@ -52,15 +57,34 @@ func readGradescope(folder string, items []dirItem) (layoutResult, error) {
 	if err != nil {
 		return layoutResult{}, fmt.Errorf("read Gradescope's metadata: %w", err)
 	}
-	var metadata map[string]gradescopeRecord
-	if err := yaml.Unmarshal(text, &metadata); err != nil {
+	metadata, err := parseGradescope(text)
+	if err != nil {
 		return layoutResult{}, fmt.Errorf("%s is not as Gradescope writes it; export the submissions again: %w", file, err)
 	}
-	var submissions []Submission
+	found := layoutResult{recognized: true}
 	for _, item := range withoutFiles(items, gradescopeMetadata) {
-		submissions = append(submissions, gradescopeSubmission(folder, item, metadata[item.name]))
+		record, isListed := metadata[item.name]
+		if !isListed {
+			found.notes = append(found.notes, item.name+" is not in "+gradescopeMetadata+", so it has no name or SID")
+		}
+		found.submissions = append(found.submissions, gradescopeSubmission(folder, item, record))
 	}
-	return layoutResult{submissions: submissions, recognized: true}, nil
+	return found, nil
+}
+
+// parseGradescope returns the entries of all YAML documents in the metadata, by the names of their folders.
+func parseGradescope(text []byte) (map[string]gradescopeRecord, error) {
+	all := map[string]gradescopeRecord{}
+	decoder := yaml.NewDecoder(bytes.NewReader(yamlfile.WithoutEmptyDocuments(text)))
+	for {
+		var records map[string]gradescopeRecord
+		if err := decoder.Decode(&records); errors.Is(err, io.EOF) {
+			return all, nil
+		} else if err != nil {
+			return nil, err
+		}
+		maps.Copy(all, records)
+	}
 }
 
 // gradescopeSubmission returns the submission for one folder of the export. For a single student, its id is

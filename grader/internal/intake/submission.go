@@ -81,7 +81,7 @@ func (i dirItem) stem() string {
 	if extension := archive.Extension(i.name); extension != "" {
 		return i.name[:len(i.name)-len(extension)]
 	}
-	if stem := strings.TrimSuffix(withoutTxt(i.name), filepath.Ext(withoutTxt(i.name))); stem != "" {
+	if stem := strings.TrimSuffix(sourceName(i.name), filepath.Ext(sourceName(i.name))); stem != "" {
 		return stem
 	}
 	return i.name

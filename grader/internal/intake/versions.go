@@ -63,7 +63,7 @@ func isArchiveWithoutSources(upload Upload) bool {
 	}
 	items, err := archive.NewUnpacker(archive.DefaultLimits()).List(upload.Path)
 	return err != nil || !slices.ContainsFunc(items, func(item archive.Item) bool {
-		return toolchain.IsSource(withoutTxt(item.Name)) || archive.Extension(item.Name) != ""
+		return toolchain.IsSource(sourceName(item.Name)) || archive.Extension(item.Name) != ""
 	})
 }
 
@@ -108,7 +108,7 @@ func inOtherSources(uploads []Upload, original string, match func([]byte) bool) 
 			return false
 		}
 		text, err := readFileStart(other.Path)
-		return err == nil && bytes.IndexByte(text, 0) < 0 && match([]byte(toolchain.CodeOf(withoutTxt(other.As), string(text))))
+		return err == nil && bytes.IndexByte(text, 0) < 0 && match([]byte(toolchain.CodeOf(sourceName(other.As), string(text))))
 	})
 }
 
@@ -116,6 +116,6 @@ func inOtherSources(uploads []Upload, original string, match func([]byte) bool) 
 func IsDocument(name string) bool {
 	const documents = ".pdf .txt .md .rst .tex .rtf .doc .docx .odt .pages .ppt .pptx .xls .xlsx .csv .htm .html " +
 		".png .jpg .jpeg .gif .svg .heic .webp .mp4 .mov .trace .in .log .json"
-	name = withoutTxt(name)
+	name = sourceName(name)
 	return slices.Contains(strings.Fields(documents), strings.ToLower(filepath.Ext(name))) || strings.EqualFold(name, "LICENSE")
 }

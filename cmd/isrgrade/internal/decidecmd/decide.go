@@ -123,6 +123,8 @@ func decideRequest(ctx *cli.Context, ids []string) (request class.Request, err e
 	}
 	changesGrade := wanted.Points != nil || wanted.Deduct != nil || wanted.Program != ""
 	switch {
+	case slices.Contains(ids, "%"):
+		err = usage.Errorf("there is a space before the %%; write a percentage without one, as in 10%%")
 	case ctx.IsSet("program") && (wanted.Program == "" || len(ids) > 1):
 		err = usage.Errorf("--program takes one file of one student, as in: %s",
 			suggest.Example("decide graded ada --program leader.py"))

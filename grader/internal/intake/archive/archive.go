@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"strings"
+	"unicode"
 )
 
 // Limits bounds the size of a submission.
@@ -70,18 +71,19 @@ func formats() []format {
 }
 
 // Extension returns the extension of an archive's name in lower case, whether or not
-// its format is supported; "" for other names.
+// its format is supported, with any spaces after it; "" for other names.
 func Extension(name string) string {
 	_, extension := formatByName(name)
 	return extension
 }
 
 func formatByName(name string) (format, string) {
-	lower := strings.ToLower(name)
+	visible := strings.TrimRightFunc(name, unicode.IsSpace)
+	lower := strings.ToLower(visible)
 	for _, f := range formats() {
 		for _, extension := range f.extensions {
-			if strings.HasSuffix(lower, extension) && len(name) > len(extension) {
-				return f, extension
+			if strings.HasSuffix(lower, extension) && len(visible) > len(extension) {
+				return f, extension + name[len(visible):]
 			}
 		}
 	}
@@ -91,10 +93,9 @@ func formatByName(name string) (format, string) {
 // detectFormat returns the format of an archive. It trusts the content over the name, because students rename
 // archives to get them past upload filters.
 func detectFormat(file *os.File, name string) format {
-	const tarMagicAt = 257
-	head := make([]byte, 512)
+	head := make([]byte, tarBlockSize)
 	_, _ = file.ReadAt(head, 0) // a short file is reported when it is unpacked
-	if bytes.HasPrefix(head[tarMagicAt:], []byte("ustar")) {
+	if isTarHeader(head) {
 		return format{unpack: unpackTar}
 	}
 	for _, f := range formats() {

@@ -3,6 +3,7 @@ package archive
 import (
 	"archive/tar"
 	"bufio"
+	"bytes"
 	"compress/bzip2"
 	"compress/gzip"
 	"encoding/binary"
@@ -66,7 +67,7 @@ func unpackTarStream(u *Unpacker, stream io.Reader) error {
 		header, err := reader.Next()
 		switch {
 		case errors.Is(err, io.EOF):
-			return nil
+			return checkTarEnd(u, limited)
 		case limited.N <= 0:
 			return u.tooLarge()
 		case u.listed == before && errors.Is(err, tar.ErrHeader):
@@ -78,6 +79,29 @@ func unpackTarStream(u *Unpacker, stream io.Reader) error {
 			return err
 		}
 	}
+}
+
+// checkTarEnd reads what follows the end of a tar archive, because gzip's checksum or a second archive may be there.
+// Anything else is padding, which tools write in many forms.
+func checkTarEnd(u *Unpacker, rest io.Reader) error {
+	block := make([]byte, tarBlockSize)
+	for {
+		switch _, err := io.ReadFull(rest, block); {
+		case errors.Is(err, gzip.ErrChecksum):
+			return u.damaged(err)
+		case err != nil:
+			return nil
+		case isTarHeader(block):
+			return Refuse(subject, useZip, "a second tar archive follows the end of the first")
+		}
+	}
+}
+
+const tarBlockSize = 512
+
+func isTarHeader(block []byte) bool {
+	const magicAt = 257
+	return bytes.HasPrefix(block[magicAt:], []byte("ustar"))
 }
 
 func unpackTarItem(u *Unpacker, header *tar.Header, content io.Reader) error {

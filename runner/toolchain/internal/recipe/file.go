@@ -44,8 +44,21 @@ func RecognizeFile(w workspace.Dir, subject, name string) (Recipe, error) {
 	case fileinfo.NativeFile:
 		return r, checkExecutable(file, subject)
 	}
+	if err := checkNameEnd(subject, name); err != nil {
+		return Recipe{}, err
+	}
 	return Recipe{}, &failure.UsageError{Subject: subject, What: "it is neither a program nor a source file of a known language",
 		Remedy: "hand in a file with one of the extensions " + strings.Join(lang.AllExtensions(), " ") + ", an executable, or a script that begins with #!"}
+}
+
+// checkNameEnd returns an error if a space follows the extension of a source file. No listing would show that space.
+func checkNameEnd(subject, name string) error {
+	trimmed := strings.TrimSpace(name)
+	if _, isSource := lang.OfFile(trimmed); !isSource || strings.HasSuffix(name, trimmed) {
+		return nil
+	}
+	return &failure.UsageError{Subject: subject, What: fmt.Sprintf("the name %q ends with a space", name),
+		Remedy: fmt.Sprintf("rename the file to %q", trimmed)}
 }
 
 func checkExecutable(file, subject string) error {

@@ -83,7 +83,13 @@ func Recognize(w *workspace.Dir, subject string) (Recipe, error) {
 // noProgramError returns the error for a folder without a program, which lists its contents.
 func noProgramError(folder, subject string) error {
 	found := "it is empty"
-	if names := fileinfo.NamesIn(folder); len(names) > 0 {
+	names := fileinfo.NamesIn(folder)
+	for _, name := range names {
+		if err := checkNameEnd(subject, name); err != nil {
+			return err
+		}
+	}
+	if len(names) > 0 {
 		found = "it holds " + failure.QuoteList(names)
 	}
 	return &failure.UsageError{
