@@ -103,7 +103,7 @@ image-check: # build deploy/Dockerfile with docker or podman, and grade each lan
 # Sampled tests, and further rounds of a property, repeat the same calls with other data, and so would only add time.
 race: # run the quick tests of the concurrent packages under the race detector
 	CGO_ENABLED=1 RAPID_CHECKS=5 $(GOTEST) -- -race -vet=off -timeout 1h -skip '^Test(Integration|Eval|Sampled)' \
-		./grader/class ./runner ./grader ./grader/submission ./grader/internal/analysis/locate ./runner/driver/warm
+		./grader/class ./grader/class/batch ./runner ./grader ./grader/submission ./grader/internal/analysis/locate ./runner/driver/warm
 
 # In this order, since each pool is chosen for what the one before leaves.
 STORED := shortest long rare walks

@@ -35,7 +35,7 @@ var importRules = []struct{ rule, from, to string }{
 	{"shared code knows no single track", `^(reference$|cases$|cases/(gen|play)$|grader)`, `^(reference|cases)/(isr|produce|kafka|failover|tracks)`},
 	{"a utility imports no layer", `^internal/`, `^(reference|cases|runner|grader|bench|cmd)`},
 	{"a report runs nothing", `^grader/(report|class/report/(attention|classpage))`,
-		`^(grader$|grader/(submission|class$|mistakesearch|internal/(diagnosis|analysis))|os/exec$|` +
+		`^(grader$|grader/(submission|class/(batch|session)|mistakesearch|internal/(diagnosis|analysis))|os/exec$|` +
 			`runner($|/(internal|toolchain|driver)))`},
 	{"a report knows no class", `^grader/report`, `^grader/class`},
 	{"storage knows no report", `^grader/class/store/(folder|journal|manifest)$`,

@@ -32,7 +32,7 @@ func TestAResultIsPlainDataAboutOneProgram(t *testing.T) {
 
 // homes lists the words that would suit many types, each with the packages in which a type has that name.
 var homes = map[string][]string{
-	"Submission": {"runner/toolchain", "grader/internal/intake", "grader/class"}, // one concept, in three layers
+	"Submission": {"runner/toolchain", "grader/internal/intake", "grader/class/collect"}, // one concept, in three layers
 	"Run":        {"grader/internal/trial"},
 	"Class":      nil,
 	"Decision":   {"grader/class/record/decision"},

@@ -8,6 +8,8 @@ import (
 	"testing"
 	"time"
 
+	"isrgrade/grader/class/collect"
+	"isrgrade/grader/class/decide"
 	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/store/folder"
 	"isrgrade/grader/result"
@@ -80,14 +82,14 @@ func BenchmarkDecide(b *testing.B) {
 func BenchmarkMissingStudents(b *testing.B) {
 	timeOfEach := func(count int) float64 {
 		s := newClassroom(b, map[string]string{"ada.sh": scriptWith()})
-		roster, request := []byte("id\nada\n"), Request{}
+		roster, request := []byte("id\nada\n"), decide.Request{}
 		request.Adjustment.Reviewed = true
 		for i := range count {
 			request.IDs = append(request.IDs, fmt.Sprint("student", i))
 			roster = fmt.Appendln(roster, request.IDs[i])
 		}
-		found, err := Find(s.dir, nil)
-		if s.plan.Students, _ = parseRoster("roster.csv", roster); err != nil || s.plan.Students == nil {
+		found, err := collect.Find(s.dir, nil)
+		if s.plan.Students, _ = collect.ParseRoster("roster.csv", roster); err != nil || s.plan.Students == nil {
 			b.Fatalf("no class or roster: %v", err)
 		}
 		s.plan.Roster = s.plan.Students.Join(found.Submissions)

@@ -8,39 +8,44 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/batch"
+	"isrgrade/grader/class/collect"
+	"isrgrade/grader/class/decide"
+	"isrgrade/grader/class/grades"
 	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/refusal"
 	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/session"
 	"isrgrade/grader/class/store/folder"
 	"isrgrade/grader/result"
 )
 
-func setPoints(id string, points result.Points) Request {
-	return Request{IDs: []string{id}, Adjustment: decision.Adjustment{Points: &points}}
+func setPoints(id string, points result.Points) decide.Request {
+	return decide.Request{IDs: []string{id}, Adjustment: decision.Adjustment{Points: &points}}
 }
 
-func (s *classroom) decide(request Request) {
+func (s *classroom) decide(request decide.Request) {
 	s.t.Helper()
-	if _, _, err := RecordDecision(s.plan.Out, request, findTrack); err != nil {
+	if _, _, err := decide.Record(s.plan.Out, request, findTrack); err != nil {
 		s.t.Fatal(err)
 	}
 }
 
 // runWithRoster grades a class whose roster has other ids than its files.
-func (s *classroom) runWithRoster() Report {
+func (s *classroom) runWithRoster() session.Report {
 	s.t.Helper()
-	roster, err := parseRoster("class.csv", []byte("id,login,name\n1001,ada,Ada Ash\n1002,ben,Ben Birch\n"))
-	found, findErr := Find(s.dir, nil)
+	roster, err := collect.ParseRoster("class.csv", []byte("id,login,name\n1001,ada,Ada Ash\n1002,ben,Ben Birch\n"))
+	found, findErr := collect.Find(s.dir, nil)
 	if err := errors.Join(err, findErr); err != nil {
 		s.t.Fatal(err)
 	}
-	LoadState(s.plan.Out).AssignIDs(found.Submissions)
+	session.LoadState(s.plan.Out).AssignIDs(found.Submissions)
 	s.plan.Submissions = found.Submissions
 	s.plan.Folder = found.Folder
 	s.plan.Students = roster
 	s.plan.Roster = roster.Join(found.Submissions)
-	done, err := Run(s.t.Context(), s.plan)
+	done, err := batch.Run(s.t.Context(), s.plan)
 	if err != nil {
 		s.t.Fatal(err)
 	}
@@ -54,7 +59,7 @@ func TestDecideIsRefusedDuringARun(t *testing.T) {
 	var err error
 	class.plan.Regrade = true
 	class.plan.Watch.Graded = func(assessment.Assessment) {
-		_, _, err = RecordDecision(class.plan.Out, setPoints("ada", 0), findTrack)
+		_, _, err = decide.Record(class.plan.Out, setPoints("ada", 0), findTrack)
 	}
 	if class.run(); !errors.As(err, new(*folder.BusyError)) || class.results()["ada"].Score() != 10000 {
 		t.Errorf("the error is %v, and the score %s", err, class.results()["ada"].Score())
@@ -75,11 +80,11 @@ func TestAnInterruptedDecisionIsCompleted(t *testing.T) {
 	if err := errors.Join(folder.Folder(old).Change(func(w *folder.Writer) error { return w.Set(folder.Deciding) }), os.Rename(filepath.Join(class.plan.Out, "state/facts.json"), filepath.Join(old, "state/facts.json"))); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := ReadGrades(old); err == nil {
+	if _, err := grades.Read(old); err == nil {
 		t.Error("reports without the decision are read")
 	}
 	class.plan.Out = old
-	if err := Recover(old, findTrack); err != nil || class.file(folder.CSVFile) != want ||
+	if err := session.Recover(old, findTrack); err != nil || class.file(folder.CSVFile) != want ||
 		folder.Folder(old).Has(folder.Deciding) {
 		t.Errorf("after Recover (%v) the gradebook is\n%s\nwant\n%s", err, class.file(folder.CSVFile), want)
 	}
@@ -106,7 +111,7 @@ func TestAnIDIsDecidedAsTheListShowsIt(t *testing.T) {
 	t.Parallel()
 	class := newClassroom(t, map[string]string{"a\u202eb.sh": script(crashDirective), "a b.sh": scriptWith()})
 	entry := class.run().Summary.Attention[0].Entries[0]
-	class.decide(Request{IDs: []string{entry.ID}, Adjustment: decision.Adjustment{Reviewed: true}})
+	class.decide(decide.Request{IDs: []string{entry.ID}, Adjustment: decision.Adjustment{Reviewed: true}})
 	command := attention.DecideCommand("out", "--accept", entry.ID)
 	if list := class.run().Summary.Attention; len(list) > 0 || strings.Contains(command, "\u202e") {
 		t.Errorf("after %s the list is %v", command, list)
@@ -120,7 +125,7 @@ func TestADecisionRendersOnlyItsOwnPage(t *testing.T) {
 	mark := strings.Repeat("x", len(class.file("students/ben.html")))
 	writeFile(t, filepath.Join(class.plan.Out, "students/ben.html"), mark)
 	deduction := decision.Adjustment{Deduct: new(result.Points(100)), Note: "a day late"}
-	class.decide(Request{IDs: []string{"ada"}, Adjustment: deduction})
+	class.decide(decide.Request{IDs: []string{"ada"}, Adjustment: deduction})
 	if !strings.Contains(class.file("students/ada.html"), "a day late") || class.file("students/ben.html") != mark {
 		t.Error("want a new page for ada, and none for ben")
 	}
@@ -133,8 +138,8 @@ func TestAReplacedUploadCannotBeChosen(t *testing.T) {
 	class.plan.Grading.Options.ScoreOnly = true
 	class.run()
 	choose := func(program string) error {
-		request := Request{IDs: []string{"103"}, Adjustment: decision.Adjustment{Program: program}}
-		_, _, err := RecordDecision(class.plan.Out, request, findTrack)
+		request := decide.Request{IDs: []string{"103"}, Adjustment: decision.Adjustment{Program: program}}
+		_, _, err := decide.Record(class.plan.Out, request, findTrack)
 		return err
 	}
 	if err := choose("leader.sh"); !errors.As(err, new(*refusal.Error)) || !strings.Contains(err.Error(), later) {

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"testing"
 
+	"isrgrade/grader/class/collect"
+	"isrgrade/grader/class/decide"
 	"isrgrade/grader/class/record/decision"
-	"isrgrade/grader/class/record/students"
-	"isrgrade/grader/class/record/uploaded"
 	"isrgrade/grader/class/report/pages"
 	"isrgrade/grader/class/store/folder"
 )
@@ -20,7 +20,7 @@ func TestFeedbackIsNamedForZippedSections(t *testing.T) {
 	makeFile(t, file, string(zipOf(t,
 		packed{name: "tue.zip", text: string(zipOf(t, packed{name: ann}, packed{name: bo, text: "old"}))},
 		packed{name: "fri/" + bo, text: "new"})))
-	found, remove, err := FindInArchive(file)
+	found, remove, err := collect.FindInArchive(file)
 	defer remove()
 	var names []string
 	for _, submission := range found.Submissions {
@@ -29,26 +29,6 @@ func TestFeedbackIsNamedForZippedSections(t *testing.T) {
 	// Bo has two pages, and Moodle takes only one.
 	if want := []string{"participant_5_assignsubmission_file_feedback.html", "", ""}; err != nil || !slices.Equal(names, want) {
 		t.Errorf("the pages are named %q (%v); want %q", names, err, want)
-	}
-}
-
-func TestNoPageIsAddressedToANumberThatMayBeAGroups(t *testing.T) {
-	t.Parallel()
-	cy := uploaded.Snapshot{Participant: "4"}
-	for name, test := range map[string]struct {
-		id, group, want string
-		members         []students.Member
-	}{
-		"no groups":                    {id: "4", want: "4"},
-		"a group in the worksheet":     {id: "4", group: "Red"},
-		"a group's submission":         {id: "4", members: []students.Member{{ID: "7"}}},
-		"a submission with the number": {id: students.OtherID("4")},
-	} {
-		rows := uploaded.Rows{{ID: test.id, Snapshot: cy}, {ID: "7", Snapshot: uploaded.Snapshot{Group: test.group}}}
-		got := participantNumbers(rows, []students.Student{{ID: "7", Members: test.members}})[test.id]
-		if got != test.want {
-			t.Errorf("%s: got %q, want %q", name, got, test.want)
-		}
 	}
 }
 
@@ -61,7 +41,7 @@ func TestTheFeedbackHasThePageOfTheSubmissionThatCounts(t *testing.T) {
 	c.plan.Feedback = pages.Canvas
 	c.batch()
 	for _, id := range []string{"ada", "1"} {
-		c.decide(Request{IDs: []string{id}, Adjustment: decision.Adjustment{Reviewed: true}})
+		c.decide(decide.Request{IDs: []string{id}, Adjustment: decision.Adjustment{Reviewed: true}})
 		page := c.file(filepath.Join(folder.PageFolder, id+".html"))
 		zipped := pages.FeedbackChecksums(c.plan.Out)
 		if len(zipped) != 2 || zipped["student_1_17_feedback.html"] != crc32.ChecksumIEEE([]byte(page)) {

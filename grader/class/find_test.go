@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"isrgrade/grader/class/collect"
 )
 
 func makeFiles(t *testing.T, folder string, files []string) {
@@ -23,7 +25,7 @@ func makeFile(t *testing.T, path, text string) {
 	}
 }
 
-func describeEntries(submissions []Submission) []string {
+func describeEntries(submissions []collect.Submission) []string {
 	var lines []string
 	for _, submission := range submissions {
 		var files []string
@@ -39,7 +41,7 @@ func TestIsrgradesOwnFilesAreNotSubmissions(t *testing.T) {
 	t.Parallel()
 	folder := t.TempDir()
 	makeFiles(t, folder, []string{"alice.py", "roster.csv", "graded/results.csv"})
-	found, err := Find(folder, []string{filepath.Join(folder, "roster.csv"), filepath.Join(folder, "graded"), ""})
+	found, err := collect.Find(folder, []string{filepath.Join(folder, "roster.csv"), filepath.Join(folder, "graded"), ""})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -52,7 +54,7 @@ func TestAPackedDownloadIsReadAndRemoved(t *testing.T) {
 	t.Parallel()
 	file := filepath.Join(t.TempDir(), "submissions.zip")
 	makeFile(t, file, string(zipOf(t, packed{name: "week/ada.py"}, packed{name: "week/alan/leader.c"})))
-	found, remove, err := FindInArchive(file)
+	found, remove, err := collect.FindInArchive(file)
 	if got := describeEntries(found.Submissions); err != nil ||
 		!slices.Equal(got, []string{"ada||ada.py", "alan||alan"}) {
 		t.Fatalf("found %q (%v); want ada and alan", got, err)

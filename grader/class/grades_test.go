@@ -7,6 +7,9 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/batch"
+	"isrgrade/grader/class/grades"
+	"isrgrade/grader/class/merge"
 	"isrgrade/grader/class/store/folder"
 )
 
@@ -18,20 +21,20 @@ func TestResultsAreRefusedUntilAnInterruptedRunFinishes(t *testing.T) {
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
 	plan.Regrade, plan.Watch.Begin = true, func(int, int, int) { stop() }
-	var interrupted *InterruptedError
-	if _, err := Run(ctx, plan); !errors.As(err, &interrupted) {
+	var interrupted *batch.InterruptedError
+	if _, err := batch.Run(ctx, plan); !errors.As(err, &interrupted) {
 		t.Fatalf("the error is %v; want an interruption", err)
 	}
 	for _, path := range []string{plan.Out, filepath.Join(plan.Out, folder.JSONFile)} {
-		if _, err := ReadGrades(path); err == nil || !strings.Contains(err.Error(), "unfinished") {
+		if _, err := grades.Read(path); err == nil || !strings.Contains(err.Error(), "unfinished") {
 			t.Errorf("%s: the error is %v; want an unfinished run", path, err)
 		}
 	}
-	if _, err := Merge([]string{plan.Out}, t.TempDir(), "", plan.Tracks); err == nil || !strings.Contains(err.Error(), "unfinished") {
+	if _, err := merge.Run([]string{plan.Out}, t.TempDir(), "", plan.Tracks); err == nil || !strings.Contains(err.Error(), "unfinished") {
 		t.Errorf("Merge returned %v; want an error about an unfinished run", err)
 	}
 	s.run()
-	if book, err := ReadGrades(plan.Out); err != nil || len(book.Results) != 2 {
+	if book, err := grades.Read(plan.Out); err != nil || len(book.Results) != 2 {
 		t.Errorf("after a whole run there are %d results (%v); want 2", len(book.Results), err)
 	}
 }

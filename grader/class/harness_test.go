@@ -16,8 +16,11 @@ import (
 	"isrgrade/cases/gen"
 	lesson "isrgrade/cases/isr"
 	"isrgrade/grader"
+	"isrgrade/grader/class/batch"
+	"isrgrade/grader/class/collect"
 	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/record/refusal"
+	"isrgrade/grader/class/session"
 	"isrgrade/grader/result"
 	"isrgrade/grader/submission"
 	"isrgrade/runner"
@@ -119,7 +122,7 @@ var (
 type classroom struct {
 	t     testing.TB
 	dir   string
-	plan  Plan
+	plan  batch.Plan
 	track *cases.Track // whose mistakes the scripts name
 	runs  atomic.Int64 // number of program runs
 	open  atomic.Int64 // number of runners opened
@@ -150,7 +153,7 @@ func newClassroomWith(t testing.TB, track *cases.Track, suite *grader.Suite, fil
 	for name, content := range files {
 		s.write(name, content)
 	}
-	s.plan = Plan{
+	s.plan = batch.Plan{
 		Title: "class", Out: filepath.Join(t.TempDir(), "out"), Show: result.ShowFull, Jobs: 1, Tracks: findTrack,
 		Grading: submission.Grader{Suite: suite, Options: grader.Options{Limits: runner.DefaultLimits()}, Version: "test",
 			Toolchain: toolchain.Options{Tools: toolchain.NewTools("")}},
@@ -171,7 +174,7 @@ func (s *classroom) write(name, content string) {
 }
 
 // run finds the submissions and runs the plan.
-func (s *classroom) run() Report {
+func (s *classroom) run() session.Report {
 	s.t.Helper()
 	report, err := s.tryRun(context.Background())
 	if err != nil {
@@ -180,15 +183,15 @@ func (s *classroom) run() Report {
 	return report
 }
 
-func (s *classroom) tryRun(ctx context.Context) (Report, error) {
+func (s *classroom) tryRun(ctx context.Context) (session.Report, error) {
 	s.t.Helper()
-	found, err := Find(s.dir, nil)
+	found, err := collect.Find(s.dir, nil)
 	if err != nil {
 		s.t.Fatal(err)
 	}
-	LoadState(s.plan.Out).AssignIDs(found.Submissions)
+	session.LoadState(s.plan.Out).AssignIDs(found.Submissions)
 	s.plan.Submissions, s.plan.Folder = found.Submissions, found.Folder
-	return Run(ctx, s.plan)
+	return batch.Run(ctx, s.plan)
 }
 
 // file returns the content of a file in the output folder.

@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"isrgrade/grader/class/decide"
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/result"
 )
@@ -14,7 +15,7 @@ func storiesOfRemarks() map[string][]heldStep {
 	right, other, crashing := scriptWith(), scriptWith()+"# again\n", script(crashDirective)
 	grade := func(name, text string) func(heldClass) { return func(c heldClass) { c.write(name, text); c.batch() } }
 	decide := func(id string, set decision.Adjustment) func(heldClass) {
-		return func(c heldClass) { c.decide(Request{IDs: []string{id}, Adjustment: set}) }
+		return func(c heldClass) { c.decide(decide.Request{IDs: []string{id}, Adjustment: set}) }
 	}
 	accept := func(id string) func(heldClass) { return decide(id, decision.Adjustment{Reviewed: true}) }
 	deduct := func(id string) func(heldClass) {

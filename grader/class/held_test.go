@@ -9,6 +9,10 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/batch"
+	"isrgrade/grader/class/collect"
+	"isrgrade/grader/class/decide"
+	"isrgrade/grader/class/grades"
 	"isrgrade/grader/class/platform/planreport"
 	"isrgrade/grader/class/platform/sheetroute"
 	"isrgrade/grader/class/record/decision"
@@ -34,24 +38,24 @@ func (c heldClass) must(err error) {
 }
 
 func (c heldClass) batch() {
-	found, err := Find(c.dir, nil)
+	found, err := collect.Find(c.dir, nil)
 	c.must(err)
 	plan := c.plan
 	plan.Submissions = found.Submissions
 	plan.Folder = found.Folder
 	if c.hasRoster {
-		plan.Students, err = parseRoster("roster.csv", []byte(heldSheet))
+		plan.Students, err = collect.ParseRoster("roster.csv", []byte(heldSheet))
 		c.must(err)
 		plan.Roster = plan.Students.Join(found.Submissions)
 	}
-	_, err = Run(c.t.Context(), plan)
+	_, err = batch.Run(c.t.Context(), plan)
 	c.must(err)
 }
 
 // refuse lets a batch on a folder with the given file fail.
 func (c heldClass) refuse(dir, name, text string, why error) {
 	c.must(os.WriteFile(filepath.Join(dir, name), []byte(text), 0o755))
-	_, err := RememberRefusal(c.plan.Out, Refusal{Folder: dir, Err: why}, findTrack)
+	_, err := grades.RememberRefusal(c.plan.Out, grades.Refusal{Folder: dir, IsOtherExercise: batch.IsOtherExercise(why)}, findTrack)
 	c.must(err)
 }
 
@@ -59,7 +63,7 @@ func (c heldClass) refuse(dir, name, text string, why error) {
 // and that the reports then mark them.
 func (c heldClass) outcome() string {
 	sheet, sheetErr := sheetroute.Read("sheet.csv", []byte(heldSheet))
-	book, err := ReadGrades(c.plan.Out)
+	book, err := grades.Read(c.plan.Out)
 	c.must(errors.Join(sheetErr, err, book.FindUngraded(nil)))
 	filled, fillErr := book.FillSheet(sheet, sheetroute.Options{ZeroMissing: true})
 	verified, err := book.FillSheet(sheet, sheetroute.Options{Verify: true})
@@ -110,7 +114,7 @@ func heldStories() map[string][]heldStep {
 		return func(c heldClass) { c.refuse(c.late, name, text, errBroken) }
 	}
 	decide := func(id string, set decision.Adjustment) func(heldClass) {
-		return func(c heldClass) { c.decide(Request{IDs: []string{id}, Adjustment: set}) }
+		return func(c heldClass) { c.decide(decide.Request{IDs: []string{id}, Adjustment: set}) }
 	}
 	accept := func(id string) func(heldClass) { return decide(id, decision.Adjustment{Reviewed: true}) }
 	deduct := decide("ada", decision.Adjustment{Deduct: new(result.Points(1000))})
@@ -122,7 +126,7 @@ func heldStories() map[string][]heldStep {
 	const free, ada, bo = "100 0 100", "held 0 100", "100 held 100"
 	chosen := []heldStep{{grade("1.sh", crashing), ada}, {accept("1"), "0 0 100"}, {remove("1.sh"), ada}}
 	afterChosen := func(steps ...heldStep) []heldStep { return slices.Concat(chosen, steps) }
-	otherExercise := func(c heldClass) { c.refuse(c.dir, "ada.sh", other, new(OtherExerciseError)) }
+	otherExercise := func(c heldClass) { c.refuse(c.dir, "ada.sh", other, new(batch.OtherExerciseError)) }
 	return map[string][]heldStep{
 		"new files are graded": {{save("ada.sh", crashing), ada}, {heldClass.batch, "0 0 100"}},
 		"new files are left ungraded": {

@@ -12,6 +12,7 @@ import (
 
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/session"
 	"isrgrade/grader/result"
 )
 
@@ -30,7 +31,7 @@ func finalScore(decision decision.Adjustment, measured string) result.Points {
 }
 
 // check compares a finished run with the model.
-func (m *historyModel) check(r *rapid.T, done Report) {
+func (m *historyModel) check(r *rapid.T, done session.Report) {
 	list, all := done.Summary.Attention, map[string]visibleFacts{}
 	for _, id := range termStudents {
 		var now visibleFacts
@@ -45,7 +46,7 @@ func (m *historyModel) check(r *rapid.T, done Report) {
 			now = m.last[id]
 		}
 		_, hasRow := m.class.results()[id]
-		m.ungraded[id] = !hasRow && slices.Contains(LoadState(m.class.plan.Out).previous.Ungraded, id)
+		m.ungraded[id] = !hasRow && slices.Contains(session.LoadState(m.class.plan.Out).Previous.Ungraded, id)
 		if m.ungraded[id] {
 			if all[id] = m.last[id]; !isListed(list, "without a current result", id) && m.commands[id].order == 0 {
 				r.Fatalf("%s has no result, and is not listed: %v", id, list)

@@ -8,12 +8,14 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/class/record/decision"
-	"isrgrade/grader/class/store/manifest"
-
 	"pgregory.net/rapid"
 
 	"isrgrade/grader"
+	"isrgrade/grader/class/batch"
+	"isrgrade/grader/class/collect"
+	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/session"
+	"isrgrade/grader/class/store/manifest"
 )
 
 const (
@@ -110,7 +112,7 @@ func newHistoryModel(t *testing.T, fresh map[string]string) *historyModel {
 }
 
 // worksheet returns the roster.
-func (m *historyModel) worksheet(r *rapid.T) *Roster {
+func (m *historyModel) worksheet(r *rapid.T) *collect.Roster {
 	text := "Identifier,Full name,Email address,Status,Group,Grade,Maximum Grade,Grade can be changed\n"
 	for _, row := range [][4]string{{"1", "Ada Ash", "1"}, {"2", "Ben Birch", "2"}, {"3", "Cy Dale", groupID, "Team A"}, {"4", "Di Elm", groupID, "Team A"}, {"9", "Zoe Zed", "9"}} {
 		status := "Submitted for grading"
@@ -123,7 +125,7 @@ func (m *historyModel) worksheet(r *rapid.T) *Roster {
 		login := strings.ToLower(strings.Fields(row[1])[0])
 		text += fmt.Sprintf("Participant %s,%s,%s@example.edu,%s,%s,,100.00,Yes\n", row[0], row[1], login, status, row[3])
 	}
-	roster, err := parseRoster("class.csv", []byte(text))
+	roster, err := collect.ParseRoster("class.csv", []byte(text))
 	if err != nil {
 		r.Fatal(err)
 	}
@@ -151,7 +153,7 @@ func (m *historyModel) freshScore(id string) string {
 		}
 		alone.plan.Grading.Options.ScoreOnly = true
 		alone.run()
-		m.fresh[key] = scoreText(alone.results()["x"].Result)
+		m.fresh[key] = session.ScoreText(alone.results()["x"].Result)
 	}
 	return m.fresh[key]
 }
@@ -164,12 +166,12 @@ func (m *historyModel) useConfig() {
 }
 
 // plan does what the batch command does, with or without --config.
-func (m *historyModel) plan(r *rapid.T, out string, config bool) Plan {
-	found, err := Find(m.class.dir, nil)
+func (m *historyModel) plan(r *rapid.T, out string, config bool) batch.Plan {
+	found, err := collect.Find(m.class.dir, nil)
 	if err != nil {
 		r.Fatal(err)
 	}
-	plan, state, suite := m.class.plan, LoadState(out), m.file.suite
+	plan, state, suite := m.class.plan, session.LoadState(out), m.file.suite
 	state.AssignIDs(found.Submissions)
 	plan.Out = out
 	plan.Submissions = found.Submissions

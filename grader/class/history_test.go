@@ -17,10 +17,15 @@ import (
 
 	"pgregory.net/rapid"
 
+	"isrgrade/grader/class/batch"
+	"isrgrade/grader/class/decide"
+	"isrgrade/grader/class/grades"
+	"isrgrade/grader/class/merge"
 	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/refusal"
 	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/session"
 	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
@@ -58,12 +63,12 @@ func (m *historyModel) run(r *rapid.T) {
 		ctx, cancel := context.WithCancel(r.Context())
 		defer cancel()
 		plan.Watch.Graded = func(assessment.Assessment) { cancel() }
-		done, err := Run(ctx, plan)
+		done, err := batch.Run(ctx, plan)
 		if err == nil {
 			m.checkBatch(r, done)
 			return
 		}
-		if _, readErr := ReadGrades(plan.Out); !errors.As(err, new(*InterruptedError)) || readErr == nil {
+		if _, readErr := grades.Read(plan.Out); !errors.As(err, new(*batch.InterruptedError)) || readErr == nil {
 			r.Fatalf("an interrupted run returns %v, and its gradebook %v", err, readErr)
 		}
 		plan = m.plan(r, plan.Out, config && rapid.Bool().Draw(r, "--config again"))
@@ -71,8 +76,8 @@ func (m *historyModel) run(r *rapid.T) {
 	m.finishRun(r, plan)
 }
 
-func (m *historyModel) finishRun(r *rapid.T, plan Plan) attention.Attention {
-	done, err := Run(r.Context(), plan)
+func (m *historyModel) finishRun(r *rapid.T, plan batch.Plan) attention.Attention {
+	done, err := batch.Run(r.Context(), plan)
 	if err != nil {
 		r.Fatal(err)
 	}
@@ -81,7 +86,7 @@ func (m *historyModel) finishRun(r *rapid.T, plan Plan) attention.Attention {
 }
 
 // checkBatch is check after a run that has graded the programs that commands chose.
-func (m *historyModel) checkBatch(r *rapid.T, done Report) {
+func (m *historyModel) checkBatch(r *rapid.T, done session.Report) {
 	for _, id := range termStudents {
 		if m.kept[id] {
 			continue
@@ -101,7 +106,7 @@ func (m *historyModel) runWithConfig(r *rapid.T) attention.Attention {
 func (m *historyModel) only(r *rapid.T) {
 	plan := m.plan(r, m.class.plan.Out, false)
 	plan.Only = []string{"9"}
-	done, err := Run(r.Context(), plan)
+	done, err := batch.Run(r.Context(), plan)
 	if isRefusal(err, "--only would drop") {
 		return // a student has come back, whose result is of older settings
 	}
@@ -131,7 +136,7 @@ func (m *historyModel) shardAndMerge(r *rapid.T) {
 		folders = append(folders, filepath.Join(parent, fmt.Sprint("shard", index)))
 		plan := m.plan(r, folders[index-1], true)
 		plan.Shard = manifest.Shard{Index: index, Count: 2}
-		if _, err := Run(r.Context(), plan); err != nil {
+		if _, err := batch.Run(r.Context(), plan); err != nil {
 			r.Fatal(err)
 		}
 	}
@@ -140,7 +145,7 @@ func (m *historyModel) shardAndMerge(r *rapid.T) {
 	if areNew && m.files[id] != nil {
 		isOverruled = m.decideInShard(r, id, folders)
 	}
-	done, err := Merge(folders, m.class.plan.Out, "", findTrack)
+	done, err := merge.Run(folders, m.class.plan.Out, "", findTrack)
 	if err != nil {
 		r.Fatal(err)
 	}
@@ -167,7 +172,7 @@ func (m *historyModel) decideInShard(r *rapid.T, id string, folders []string) bo
 	if (manifest.Shard{Index: 1, Count: 2}).Has(id) {
 		shard = folders[0]
 	}
-	if _, _, err := RecordDecision(shard, request, findTrack); err != nil {
+	if _, _, err := decide.Record(shard, request, findTrack); err != nil {
 		r.Fatal(err)
 	}
 	isOverruled := m.ownScore[id] || m.undone[id] // the merged folder has records that the new shard lacks
@@ -181,7 +186,7 @@ func (m *historyModel) decideInShard(r *rapid.T, id string, folders []string) bo
 
 // fill does what "grades fill" does with the current worksheet.
 func (m *historyModel) fill(r *rapid.T) attention.Attention {
-	book, err := ReadGrades(m.class.plan.Out)
+	book, err := grades.Read(m.class.plan.Out)
 	if err != nil {
 		r.Fatal(err)
 	}
@@ -191,7 +196,7 @@ func (m *historyModel) fill(r *rapid.T) attention.Attention {
 			statuses[result.ID] = m.statuses[result.ID]
 		}
 	}
-	if err := book.remember(decision.Sheet{Statuses: statuses, IsPreview: true}, findTrack); err != nil {
+	if err := book.Remember(decision.Sheet{Statuses: statuses, IsPreview: true}, findTrack); err != nil {
 		r.Fatal(err)
 	}
 	list := attention.NeedsAttention(book.Index())
@@ -209,7 +214,7 @@ func (m *historyModel) paste(r *rapid.T) {
 	for _, concern := range list {
 		for _, entry := range concern.Entries {
 			if !entry.NotDismissible {
-				m.decide(r, entry.ID, Request{IDs: []string{entry.ID}, Adjustment: decision.Adjustment{Reviewed: true}})
+				m.decide(r, entry.ID, decide.Request{IDs: []string{entry.ID}, Adjustment: decision.Adjustment{Reviewed: true}})
 			}
 		}
 	}
@@ -228,9 +233,9 @@ func (m *historyModel) paste(r *rapid.T) {
 	}
 }
 
-func (m *historyModel) drawRequest(r *rapid.T, id string) Request {
+func (m *historyModel) drawRequest(r *rapid.T, id string) decide.Request {
 	value := new(result.Points(rapid.SampledFrom([]int64{0, 1000, 4025, 10000, 10001}).Draw(r, "points")))
-	request := rapid.SampledFrom([]Request{
+	request := rapid.SampledFrom([]decide.Request{
 		{Adjustment: decision.Adjustment{Reviewed: true}},
 		{Adjustment: decision.Adjustment{Points: value}},
 		{Adjustment: decision.Adjustment{Points: value}, Bonus: true},
@@ -244,10 +249,10 @@ func (m *historyModel) drawRequest(r *rapid.T, id string) Request {
 }
 
 // decide gives a command, which must take effect at once, or be refused without a trace.
-func (m *historyModel) decide(r *rapid.T, id string, request Request) {
+func (m *historyModel) decide(r *rapid.T, id string, request decide.Request) {
 	out, wanted, old := m.class.plan.Out, request.Adjustment, m.commands[id]
 	before, _ := os.ReadFile(filepath.Join(out, "state/facts.json")) // a difference would show an error
-	_, _, err := RecordDecision(out, request, findTrack)
+	_, _, err := decide.Record(out, request, findTrack)
 	// "A deduction is refused if it would replace points or another deduction."
 	replaces := wanted.Deduct != nil && !request.Undo &&
 		(old.Points != nil ||
@@ -279,7 +284,7 @@ func (m *historyModel) decide(r *rapid.T, id string, request Request) {
 		next.quiet = old.quiet || wanted.Deduct == nil || wanted.Program != "" || parts.Program == ""
 		m.commands[id] = next
 	}
-	book, err := ReadGrades(out)
+	book, err := grades.Read(out)
 	if err != nil {
 		r.Fatal(err)
 	}

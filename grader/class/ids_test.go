@@ -6,6 +6,9 @@ import (
 	"os"
 	"testing"
 
+	"isrgrade/grader/class/collect"
+	"isrgrade/grader/class/decide"
+	"isrgrade/grader/class/merge"
 	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/students"
@@ -62,8 +65,8 @@ func checkPermanence(t *testing.T, class *classroom, first map[string]assessment
 		case !isKnown:
 			got.Result.Score = result.Points(1 + len(first))
 			first[got.Program] = got
-			request := Request{IDs: []string{got.ID}, Adjustment: decision.Adjustment{Points: new(got.Score())}}
-			if _, _, err := RecordDecision(class.plan.Out, request, findTrack); err != nil {
+			request := decide.Request{IDs: []string{got.ID}, Adjustment: decision.Adjustment{Points: new(got.Score())}}
+			if _, _, err := decide.Record(class.plan.Out, request, findTrack); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -71,11 +74,11 @@ func checkPermanence(t *testing.T, class *classroom, first map[string]assessment
 }
 
 func TestTheRosterFindsStudentsWhoseIDsAreShorterOrLonger(t *testing.T) {
-	roster, err := parseRoster("roster.csv", []byte("github_username,name\njan-li,Jan\nli,Li\nada,Ada\n"))
+	roster, err := collect.ParseRoster("roster.csv", []byte("github_username,name\njan-li,Jan\nli,Li\nada,Ada\n"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	submissions := fromStored([]students.Student{
+	submissions := collect.FromStored([]students.Student{
 		{ID: "li", Program: "hw-jan-li"}, {ID: "hw-li", Program: "hw-li"},
 		{ID: "ada.py", Program: "ada.py", SingleFile: "ada.py"}, {ID: "mary-ada", Program: "mary-ada"},
 	})
@@ -97,7 +100,7 @@ func TestAMergeRefusesAnIDThatStandsForAnotherSubmission(t *testing.T) {
 	class.plan.Out += "-new"
 	class.addFolder("hw-li", true)
 	class.run()
-	if _, err := Merge([]string{class.plan.Out}, first, "", findTrack); !isRefusal(err, `the id "li" stands for`) {
+	if _, err := merge.Run([]string{class.plan.Out}, first, "", findTrack); !isRefusal(err, `the id "li" stands for`) {
 		t.Errorf("got %v, but li is another clone in the new folder", err)
 	}
 }

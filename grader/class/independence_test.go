@@ -9,6 +9,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"isrgrade/grader/class/session"
 	"isrgrade/grader/class/store/folder"
 	"isrgrade/internal/testing/tier"
 )
@@ -39,7 +40,7 @@ func handIn(t *testing.T, form, student string, programs [2]string) map[string]s
 }
 
 // reportsOn returns a student's row, page and entries on the list.
-func reportsOn(s *classroom, done Report, student string) (text string) {
+func reportsOn(s *classroom, done session.Report, student string) (text string) {
 	for id, result := range s.results() {
 		if !strings.Contains(result.Program, student) {
 			continue

@@ -12,6 +12,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"isrgrade/grader/class/collect"
 	"isrgrade/grader/class/store/journal"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
@@ -151,7 +152,7 @@ func TestAFoldersDigestCoversItsFilesAndNames(t *testing.T) {
 	folder := t.TempDir()
 	digest := func() string {
 		t.Helper()
-		sum, err := (Submission{Files: []File{{Path: folder, As: "ada"}}}).digest()
+		sum, err := (collect.Submission{Files: []collect.File{{Path: folder, As: "ada"}}}).Digest()
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -191,14 +192,14 @@ func TestSplittingFilesDifferentlyChangesTheDigest(t *testing.T) {
 	writeFile(t, filepath.Join(folder, "2"), "c")
 	writeFile(t, filepath.Join(folder, "3"), "a")
 	writeFile(t, filepath.Join(folder, "4"), "bc")
-	one, err1 := Submission{Files: []File{
+	one, err1 := collect.Submission{Files: []collect.File{
 		{Path: filepath.Join(folder, "1"), As: "x"},
 		{Path: filepath.Join(folder, "2"), As: "y"},
-	}}.digest()
-	other, err2 := Submission{Files: []File{
+	}}.Digest()
+	other, err2 := collect.Submission{Files: []collect.File{
 		{Path: filepath.Join(folder, "3"), As: "x"},
 		{Path: filepath.Join(folder, "4"), As: "y"},
-	}}.digest()
+	}}.Digest()
 	if err1 != nil || err2 != nil || one == other {
 		t.Errorf("ab+c and a+bc have the digests %s and %s (%v, %v)", one, other, err1, err2)
 	}

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/merge"
 	"isrgrade/grader/class/record/refusal"
 	"isrgrade/grader/class/store/folder"
 	"isrgrade/grader/class/store/manifest"
@@ -92,7 +93,7 @@ func TestAnUncreatableOutputFolderIsAnOutputError(t *testing.T) {
 		if wrong := (*folder.OutputError)(nil); !errors.As(err, &wrong) || wrong.Out != out {
 			t.Errorf("Run into %s returned %v; want an OutputError", out, err)
 		}
-		_, err = Merge(folders, out, "", findTrack)
+		_, err = merge.Run(folders, out, "", findTrack)
 		if wrong := (*folder.OutputError)(nil); !errors.As(err, &wrong) || wrong.Out != out {
 			t.Errorf("Merge into %s returned %v; want an OutputError", out, err)
 		}
@@ -122,7 +123,7 @@ func TestMergeDoesNotReplaceTheGradebookOfAnotherClass(t *testing.T) {
 	first := newClassroom(t, map[string]string{"ada.sh": scriptWith()})
 	first.run()
 	second := newClassroom(t, map[string]string{"emmy.sh": scriptWith(), "kurt.sh": scriptWith()})
-	_, err := Merge(gradeInShards(t, second, 2), first.plan.Out, "", findTrack)
+	_, err := merge.Run(gradeInShards(t, second, 2), first.plan.Out, "", findTrack)
 	if !isRefusal(err, "for another class") {
 		t.Errorf("Merge returned %v; want a refusal of the other class", err)
 	}

@@ -13,6 +13,9 @@ import (
 
 	"pgregory.net/rapid"
 
+	"isrgrade/grader/class/decide"
+	"isrgrade/grader/class/merge"
+	"isrgrade/grader/class/session"
 	"isrgrade/grader/class/store/folder"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
@@ -47,7 +50,7 @@ func TestSampledAMergeKeepsTheNewestSubmissionOfEachStudent(t *testing.T) {
 			}
 			others := order[1 : 1+rapid.IntRange(1, 2).Draw(r, "folders")]
 			keeps := slices.ContainsFunc([]string{"ada", "ben"}, func(id string) bool { return has[out][id] > has[others[0]][id] })
-			done, err := Merge(others, out, "", findTrack)
+			done, err := merge.Run(others, out, "", findTrack)
 			if err != nil || keeps && len(done.KeptByMerge) == 0 || done.Left > 0 {
 				r.Fatalf("the error is %v, and the merge has kept %q", err, done.KeptByMerge)
 			}
@@ -61,7 +64,7 @@ func TestSampledAMergeKeepsTheNewestSubmissionOfEachStudent(t *testing.T) {
 				}
 			}
 			before := class.reports()
-			if _, err := Merge(others, out, "", findTrack); err != nil || !maps.Equal(class.reports(), before) {
+			if _, err := merge.Run(others, out, "", findTrack); err != nil || !maps.Equal(class.reports(), before) {
 				r.Fatalf("merging again changes the reports (%v)", err)
 			}
 		}
@@ -86,7 +89,7 @@ func TestAMergeDoesNotMixSettingsOrBringBackWhatWasRemoved(t *testing.T) {
 	class.plan.Out, class.plan.Grading.Suite = own, heavierSuite()
 	class.runWithRoster()
 	want := class.results()["ada"].Score()
-	done, err := Merge([]string{other}, own, "", findTrack)
+	done, err := merge.Run([]string{other}, own, "", findTrack)
 	results, list := class.results(), fmt.Sprint(done.Summary.Attention)
 	if err != nil || len(results) != 1 || results["ada"].Score() != want || !strings.Contains(list, "without a current result [{cy") || !strings.Contains(list, "Ben Birch (1002)") {
 		t.Errorf("the error is %v, the list %s, and the results\n%s", err, list, class.file(folder.CSVFile))
@@ -101,11 +104,11 @@ func TestADecisionIsStoredEvenIfAReportCannotBeWritten(t *testing.T) {
 	if err := errors.Join(os.Remove(index), os.MkdirAll(filepath.Join(index, "in the way"), 0o755)); err != nil {
 		t.Fatal(err)
 	}
-	_, _, err := RecordDecision(class.plan.Out, setPoints("ada", 8500), findTrack)
-	if !errors.As(err, new(*ReportsError)) || !strings.HasPrefix(err.Error(), "the decision is stored") || !strings.Contains(err.Error(), "run: isrgrade decide ") {
+	_, _, err := decide.Record(class.plan.Out, setPoints("ada", 8500), findTrack)
+	if !errors.As(err, new(*session.ReportsError)) || !strings.HasPrefix(err.Error(), "the decision is stored") || !strings.Contains(err.Error(), "run: isrgrade decide ") {
 		t.Fatalf("the error is %v", err)
 	}
-	if err := errors.Join(os.RemoveAll(index), Recover(class.plan.Out, findTrack)); err != nil || class.results()["ada"].Score() != result.Points(8500) {
+	if err := errors.Join(os.RemoveAll(index), session.Recover(class.plan.Out, findTrack)); err != nil || class.results()["ada"].Score() != result.Points(8500) {
 		t.Errorf("after the remedy (%v), the results are\n%s", err, class.file(folder.CSVFile))
 	}
 }
@@ -117,7 +120,7 @@ func TestAnOldDownloadThatIsGradedLaterIsStillOld(t *testing.T) {
 		t.Fatal(err)
 	}
 	current.run()
-	done, err := Merge(gradeInShards(t, old, 2), current.plan.Out, "", findTrack)
+	done, err := merge.Run(gradeInShards(t, old, 2), current.plan.Out, "", findTrack)
 	if err != nil || current.results()["ada"].Verdict != result.Accepted || len(done.KeptByMerge) != 1 {
 		t.Errorf("the merge has kept %q (%v)", done.KeptByMerge, err)
 	}

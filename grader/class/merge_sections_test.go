@@ -7,6 +7,8 @@ import (
 	"slices"
 	"testing"
 
+	"isrgrade/grader/class/merge"
+	"isrgrade/grader/class/session"
 	"isrgrade/grader/result"
 )
 
@@ -21,7 +23,7 @@ func (s *classroom) copyOutput() string {
 }
 
 // runOn grades a new download with the given files.
-func (s *classroom) runOn(files map[string]string) Report {
+func (s *classroom) runOn(files map[string]string) session.Report {
 	s.t.Helper()
 	s.dir = s.t.TempDir()
 	for name, content := range files {
@@ -54,7 +56,7 @@ func TestCopiesThatGradedOneSectionEachMergeIntoTheWholeClass(t *testing.T) {
 	} {
 		class.plan.Out = test.into
 		class.plan.Out = class.copyOutput()
-		if _, err := Merge(test.from, class.plan.Out, "", findTrack); err != nil {
+		if _, err := merge.Run(test.from, class.plan.Out, "", findTrack); err != nil {
 			t.Fatalf("%s: %v", test.name, err)
 		}
 		results := class.results()
@@ -71,11 +73,11 @@ func TestAnotherClassIsNotMerged(t *testing.T) {
 	ours, theirs := newClassroom(t, map[string]string{"ada.sh": scriptWith()}), newClassroom(t, map[string]string{"ben.sh": scriptWith()})
 	ours.run()
 	theirs.run()
-	_, err := Merge([]string{theirs.plan.Out}, ours.plan.Out, "", findTrack)
+	_, err := merge.Run([]string{theirs.plan.Out}, ours.plan.Out, "", findTrack)
 	if !isRefusal(err, "for another class") {
 		t.Errorf("into the other's folder: %v", err)
 	}
-	_, err = Merge([]string{theirs.plan.Out, ours.plan.Out}, t.TempDir(), "", findTrack)
+	_, err = merge.Run([]string{theirs.plan.Out, ours.plan.Out}, t.TempDir(), "", findTrack)
 	if !isRefusal(err, "no submission in common") {
 		t.Errorf("into a new folder: %v", err)
 	}

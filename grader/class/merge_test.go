@@ -10,12 +10,12 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/merge"
 	"isrgrade/grader/class/record/refusal"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/store/folder"
 	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/result"
-
 	"isrgrade/internal/testing/tier"
 )
 
@@ -43,7 +43,7 @@ func TestSampledMergedShardsGiveTheReportsOfOneRun(t *testing.T) {
 		folders := gradeInShards(t, s, count)
 		slices.Reverse(folders) // their order must not matter
 		s.plan.Out = filepath.Join(t.TempDir(), "merged")
-		report, err := Merge(folders, s.plan.Out, "", findTrack)
+		report, err := merge.Run(folders, s.plan.Out, "", findTrack)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -51,7 +51,7 @@ func TestSampledMergedShardsGiveTheReportsOfOneRun(t *testing.T) {
 		if report.Summary.Mean != single.Summary.Mean || report.Summary.Count != single.Summary.Count {
 			t.Errorf("the merged summary is %+v; want %+v", report.Summary, single.Summary)
 		}
-		if _, err := Merge(folders, s.plan.Out, "", findTrack); err != nil {
+		if _, err := merge.Run(folders, s.plan.Out, "", findTrack); err != nil {
 			t.Errorf("merging again into the same folder: %v", err)
 		}
 		before := s.runs.Load()
@@ -67,7 +67,7 @@ func TestMergeAcceptsAReportInPlaceOfItsFolder(t *testing.T) {
 	s := newClassroom(t, map[string]string{"ada.sh": scriptWith(), "alan.sh": scriptWith("hw-decreases")})
 	folders := gradeInShards(t, s, 2)
 	files := []string{filepath.Join(folders[0], folder.JSONFile), filepath.Join(folders[1], folder.JSONFile)}
-	if _, err := Merge(files, filepath.Join(t.TempDir(), "merged"), "", findTrack); err != nil {
+	if _, err := merge.Run(files, filepath.Join(t.TempDir(), "merged"), "", findTrack); err != nil {
 		t.Error(err)
 	}
 }
@@ -115,7 +115,7 @@ func TestIntegrationInconsistentShardsAreNotMerged(t *testing.T) {
 		t.Run(test.why, func(t *testing.T) {
 			s := newClassroom(t, map[string]string{"ada.sh": scriptWith(), "alan.sh": scriptWith("hw-decreases"), "grace.sh": script(crashDirective), "kurt.sh": scriptWith(), "emmy.sh": scriptWith()})
 			folders := test.corrupt(t, s, gradeInShards(t, s, 3))
-			_, err := Merge(folders, filepath.Join(t.TempDir(), "merged"), "", findTrack)
+			_, err := merge.Run(folders, filepath.Join(t.TempDir(), "merged"), "", findTrack)
 			var wrong *refusal.Error
 			if !errors.As(err, &wrong) || !strings.Contains(err.Error(), test.wantErr) {
 				t.Errorf("the error is %v; want one that names %q", err, test.wantErr)
@@ -142,7 +142,7 @@ func TestAShardWithStaleResultsIsNotMerged(t *testing.T) {
 		}
 	}
 	var wrong *refusal.Error
-	_, err := Merge(folders, filepath.Join(t.TempDir(), "merged"), "", findTrack)
+	_, err := merge.Run(folders, filepath.Join(t.TempDir(), "merged"), "", findTrack)
 	if !errors.As(err, &wrong) || !strings.Contains(err.Error(), "cases") {
 		t.Errorf("the error is %v; want one that names the cases", err)
 	}
@@ -163,7 +163,7 @@ func TestAnEmptyShardWithDifferentCasesIsNotMerged(t *testing.T) {
 	s.run()
 	folders[empty] = s.plan.Out
 	var wrong *refusal.Error
-	_, err := Merge(folders, filepath.Join(t.TempDir(), "merged"), "", findTrack)
+	_, err := merge.Run(folders, filepath.Join(t.TempDir(), "merged"), "", findTrack)
 	if !errors.As(err, &wrong) || !strings.Contains(err.Error(), "cases") {
 		t.Errorf("the error is %v; want one that names the cases", err)
 	}
@@ -185,11 +185,11 @@ func TestMergeKeepsTheShowSettingOfTheShards(t *testing.T) {
 	s.plan.Grading.Suite, s.plan.Show = hiddenSuite(), result.ShowNone
 	folders := gradeInShards(t, s, 2)
 	s.plan.Out = filepath.Join(t.TempDir(), "merged")
-	if _, err := Merge(folders, s.plan.Out, "", findTrack); err != nil {
+	if _, err := merge.Run(folders, s.plan.Out, "", findTrack); err != nil {
 		t.Fatal(err)
 	}
 	checkNoLeak(t, s.reports())
-	if _, err := Merge(folders, s.plan.Out, result.ShowFull, findTrack); err != nil {
+	if _, err := merge.Run(folders, s.plan.Out, result.ShowFull, findTrack); err != nil {
 		t.Fatal(err)
 	}
 	if !strings.Contains(s.file(folder.JSONFile), secretNumber) {

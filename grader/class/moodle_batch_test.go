@@ -8,9 +8,13 @@ import (
 	"testing"
 	"time"
 
+	"isrgrade/grader/class/batch"
+	"isrgrade/grader/class/collect"
+	"isrgrade/grader/class/grades"
 	"isrgrade/grader/class/platform/mirror"
 	"isrgrade/grader/class/platform/moodle"
 	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/session"
 	"isrgrade/grader/class/store/manifest"
 	"isrgrade/internal/testing/fakemoodle"
 )
@@ -40,12 +44,12 @@ func (c mirroredClass) handIn(user int, comment string) {
 	c.site.HandIn(user, fakemoodle.Work{Files: fakemoodle.Files{"a.sh": scriptWith() + "# " + comment + "\n"}})
 }
 
-func (c mirroredClass) tryBatch() (Report, error) {
+func (c mirroredClass) tryBatch() (session.Report, error) {
 	c.t.Helper()
-	if err := UpdateMirror(c.t.Context(), c.plan.Out, c.source); err != nil {
-		return Report{}, err
+	if err := batch.UpdateMirror(c.t.Context(), c.plan.Out, c.source); err != nil {
+		return session.Report{}, err
 	}
-	found, err := Find(MirrorOf(c.plan.Out), nil)
+	found, err := collect.Find(collect.MirrorOf(c.plan.Out), nil)
 	if err == nil {
 		c.plan.Students, c.plan.Roster, err = found.MirrorRoster()
 	}
@@ -53,17 +57,17 @@ func (c mirroredClass) tryBatch() (Report, error) {
 		c.t.Fatal(err)
 	}
 	c.plan.Submissions, c.plan.Folder, c.plan.Mirror = found.Submissions, found.Folder, found.Mirror
-	return Run(c.t.Context(), c.plan)
+	return batch.Run(c.t.Context(), c.plan)
 }
 
 // batch grades the class, and checks how many programs ran, and who then has a result or is missing.
-func (c mirroredClass) batch(graded int, want string) Grades {
+func (c mirroredClass) batch(graded int, want string) grades.Grades {
 	c.t.Helper()
 	done, err := c.tryBatch()
 	if err != nil {
 		c.t.Fatal(err)
 	}
-	book, err := ReadGrades(c.plan.Out)
+	book, err := grades.Read(c.plan.Out)
 	if err != nil {
 		c.t.Fatal(err)
 	}
@@ -109,8 +113,8 @@ func TestMoodleSaysWhichWorkIsTheNewest(t *testing.T) {
 	c.handIn(ada, "second")
 	c.batch(1, "[u5] [u6]")
 	c.handIn(ada, "first")
-	if book := c.batch(0, "[u5] [u6]"); len(book.run.Rollbacks) > 0 {
-		t.Errorf("a return to earlier files is taken for an old download: %v", book.run.Rollbacks)
+	if book := c.batch(0, "[u5] [u6]"); len(book.Run.Rollbacks) > 0 {
+		t.Errorf("a return to earlier files is taken for an old download: %v", book.Run.Rollbacks)
 	}
 
 	// No submission is left that the last run had, but the class is the same.
@@ -144,7 +148,7 @@ func TestMoodleStudentsHaveTheirResultsAndVersions(t *testing.T) {
 			t.Errorf("user %d is %+v, %v; want the id %s", user, got, err, id)
 		}
 	}
-	book.run.IsFromMoodle = false
+	book.Run.IsFromMoodle = false
 	if _, err := book.MoodleStudents(live); err == nil {
 		t.Error("the results of files count as those of Moodle's work")
 	}
@@ -152,7 +156,7 @@ func TestMoodleStudentsHaveTheirResultsAndVersions(t *testing.T) {
 
 func TestADownloadGetsTheIDsOfTheWebService(t *testing.T) {
 	const file = "_assignsubmission_file"
-	worksheet, err := parseRoster("grades.csv",
+	worksheet, err := collect.ParseRoster("grades.csv",
 		[]byte("Identifier,Full name,Email address,Status,Grade,Maximum grade\n"+
 			"Participant 9,Ada,ada@example.com,Submitted,,100\nParticipant 10,Ben,,Submitted,,100\n"))
 	if err != nil {
@@ -162,7 +166,7 @@ func TestADownloadGetsTheIDsOfTheWebService(t *testing.T) {
 	for name, c := range map[string]struct {
 		known        students.Student
 		isGone       bool
-		roster       *Roster
+		roster       *collect.Roster
 		download, id string // id is "" if the download is refused
 	}{
 		"the number is the id":   {students.Student{ID: "9", Program: "Ada_9" + file}, false, nil, "Ada_9", "9"},
@@ -183,8 +187,8 @@ func TestADownloadGetsTheIDsOfTheWebService(t *testing.T) {
 		if c.isGone {
 			last.Submissions, last.Gone = nil, last.Submissions
 		}
-		submissions := []Submission{{ID: c.download[strings.Index(c.download, "_")+1:], Program: c.download + file}}
-		err := (&StoredState{previous: last}).LinkDownload(submissions, c.roster)
+		submissions := []collect.Submission{{ID: c.download[strings.Index(c.download, "_")+1:], Program: c.download + file}}
+		err := (&session.StoredState{Previous: last}).LinkDownload(submissions, c.roster)
 		if (err != nil) != (c.id == "") || err == nil && submissions[0].ID != c.id {
 			t.Errorf("%s: got %q, %v; want %q", name, submissions[0].ID, err, c.id)
 		}

@@ -9,6 +9,8 @@ import (
 	"testing"
 	"time"
 
+	"isrgrade/grader/class/decide"
+	"isrgrade/grader/class/grades"
 	"isrgrade/grader/class/platform/gradeplan"
 	"isrgrade/grader/class/platform/moodleroute"
 	"isrgrade/grader/class/record/decision"
@@ -23,7 +25,7 @@ func (c mirroredClass) trySend(
 	ctx context.Context, how gradeplan.Choices,
 ) (planned, verified moodleroute.Result, err error) {
 	c.source.Client.Backoff = time.Millisecond
-	book, err := ReadGrades(c.plan.Out)
+	book, err := grades.Read(c.plan.Out)
 	if err != nil {
 		c.t.Fatal(err)
 	}
@@ -79,8 +81,8 @@ func (c mirroredClass) mustBatch() {
 // decideOnFirst adjusts the first result.
 func (c mirroredClass) decideOnFirst(adjustment decision.Adjustment) {
 	c.t.Helper()
-	request := Request{IDs: slices.Sorted(maps.Keys(c.results()))[:1], Adjustment: adjustment}
-	if _, _, err := RecordDecision(c.plan.Out, request, c.plan.Tracks); err != nil {
+	request := decide.Request{IDs: slices.Sorted(maps.Keys(c.results()))[:1], Adjustment: adjustment}
+	if _, _, err := decide.Record(c.plan.Out, request, c.plan.Tracks); err != nil {
 		c.t.Fatal(err)
 	}
 }

@@ -10,6 +10,8 @@ import (
 	"testing"
 	"time"
 
+	"isrgrade/grader/class/decide"
+	"isrgrade/grader/class/grades"
 	"isrgrade/grader/class/platform/gradeplan"
 	"isrgrade/grader/class/platform/moodleroute"
 	"isrgrade/grader/class/record/decision"
@@ -259,8 +261,8 @@ func TestAnExtensionOfOneMemberKeepsTheZeroFromTheGroup(t *testing.T) {
 
 func TestPointsWithoutASubmissionGetTheLatePenalty(t *testing.T) {
 	c, _, ben := newGradedClass(t, fakemoodle.Settings{LatePenalty: 10})
-	request := Request{IDs: []string{"Ben Example"}, Adjustment: points(60)}
-	if _, _, err := RecordDecision(c.plan.Out, request, c.plan.Tracks); err != nil {
+	request := decide.Request{IDs: []string{"Ben Example"}, Adjustment: points(60)}
+	if _, _, err := decide.Record(c.plan.Out, request, c.plan.Tracks); err != nil {
 		t.Fatal(err)
 	}
 	c.send(true)
@@ -281,7 +283,7 @@ func TestAWriteKnowsTheGradeOfAnEarlierAttempt(t *testing.T) {
 
 func TestADecisionOutdatesTheGradesThatWereRead(t *testing.T) {
 	c, _, _ := newGradedClass(t, fakemoodle.Settings{})
-	book, err := ReadGrades(c.plan.Out)
+	book, err := grades.Read(c.plan.Out)
 	if err := errors.Join(err, book.CheckCurrent()); err != nil {
 		t.Fatal(err)
 	}

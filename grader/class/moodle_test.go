@@ -12,6 +12,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"isrgrade/grader/class/grades"
 	"isrgrade/grader/class/platform/planreport"
 	"isrgrade/grader/class/platform/sheetroute"
 	"isrgrade/grader/class/record/assessment"
@@ -22,7 +23,7 @@ import (
 // A moodleTerm is a class whose results are in no output folder, so that it remembers sheets only in memory.
 type moodleTerm struct {
 	t    rapid.TB
-	book Grades
+	book grades.Grades
 }
 
 func newMoodleTerm(t rapid.TB, scores map[string]result.Points) *moodleTerm {
@@ -70,7 +71,7 @@ func (term *moodleTerm) verify(text []byte) sheetroute.Result {
 }
 
 func (term *moodleTerm) resubmitted() (ids []string) {
-	for _, row := range term.book.store.Rows {
+	for _, row := range term.book.Store.Rows {
 		if row.Submission.IsNewer {
 			ids = append(ids, row.ID)
 		}
@@ -160,7 +161,7 @@ func TestOnlyARealResubmissionShowsInRecordedWorksheets(t *testing.T) {
 		if got := strings.Join(term.resubmitted(), " "); got != test.want {
 			t.Errorf("%s: handed in again: %q, want %q", test.sheets, got, test.want)
 		}
-		for _, row := range term.book.store.Rows {
+		for _, row := range term.book.Store.Rows {
 			if row.Submission.Changes > 1 {
 				t.Errorf("%s: %s has handed in %d times", test.sheets, row.ID, row.Submission.Changes)
 			}
@@ -192,8 +193,8 @@ func TestAnOldWorksheetDoesNotCostAnAttempt(t *testing.T) {
 	term := newMoodleTerm(t, map[string]result.Points{"57": 10000, "61": 7909, "59": 7909})
 	term.fill(recorded(t, "attempts/1-empty"), sheetroute.Options{})
 	for _, name := range []string{"2-uploaded", "1-empty"} {
-		for i := range term.book.store.Rows { // as in a folder of 1.11.0, which cannot tell that a worksheet is old
-			term.book.store.Rows[i].Snapshot = uploaded.Snapshot{}
+		for i := range term.book.Store.Rows { // as in a folder of 1.11.0, which cannot tell that a worksheet is old
+			term.book.Store.Rows[i].Snapshot = uploaded.Snapshot{}
 		}
 		if filling := term.fill(recorded(t, "attempts/"+name), sheetroute.Options{}); filling.Text != nil || len(filling.Reopened) != 3 {
 			t.Errorf("%s: changes %v, reopened %v", name, filling.Changes, filling.Reopened)

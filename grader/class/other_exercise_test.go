@@ -8,7 +8,9 @@ import (
 	"path/filepath"
 	"testing"
 
+	"isrgrade/grader/class/batch"
 	"isrgrade/grader/class/record/assessment"
+	"isrgrade/grader/class/session"
 	"isrgrade/grader/class/store/folder"
 	"isrgrade/grader/result"
 )
@@ -36,10 +38,10 @@ func (s *classroom) interruptAfter(graded int) {
 		graded--
 		stopAt(graded)
 	}
-	if _, err := s.tryRun(ctx); !errors.As(err, new(*InterruptedError)) {
+	if _, err := s.tryRun(ctx); !errors.As(err, new(*batch.InterruptedError)) {
 		s.t.Fatalf("the run ends with %v", err)
 	}
-	s.plan.Watch = Watch{}
+	s.plan.Watch = batch.Watch{}
 }
 
 func TestOnlyAnInterruptedRunOfTheRightAssignmentLeavesATrace(t *testing.T) {
@@ -74,7 +76,7 @@ func TestOnlyAnInterruptedRunOfTheRightAssignmentLeavesATrace(t *testing.T) {
 			s.handIn(test.track, "second")
 			s.plan.TrackIsChosen = test.insists
 			s.interruptAfter(test.graded)
-			if err := UndoMistakenRun(s.plan.Out); err != nil {
+			if err := batch.UndoMistakenRun(s.plan.Out); err != nil {
 				t.Fatal(err)
 			}
 			isUnfinished := folder.Folder(s.plan.Out).Has(folder.Unfinished)
@@ -89,7 +91,7 @@ func TestAFinishedRunIsNeverUndone(t *testing.T) {
 	t.Parallel()
 	s := newClassroom(t, map[string]string{"notes.txt": "no program"})
 	s.run()
-	if err := UndoMistakenRun(s.plan.Out); err != nil || !LoadState(s.plan.Out).HasRun() {
+	if err := batch.UndoMistakenRun(s.plan.Out); err != nil || !session.LoadState(s.plan.Out).HasRun() {
 		t.Errorf("the run is gone (%v)", err)
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"testing"
 
+	"isrgrade/grader/class/collect"
 	"isrgrade/grader/class/record/refusal"
 	"isrgrade/grader/class/store/folder"
 	"isrgrade/grader/class/store/manifest"
@@ -42,7 +43,7 @@ func TestASubmissionThatLooksLikeAnOutputFolderIsASubmission(t *testing.T) {
 		if test.ours != "" {
 			makeOutput(t, filepath.Join(folder, test.ours))
 		}
-		found, err := Find(folder, nil)
+		found, err := collect.Find(folder, nil)
 		if err != nil {
 			t.Errorf("%s: %v", test.why, err)
 			continue
@@ -58,7 +59,7 @@ func TestFindRejectsAnOutputFolderWithSubmissionsInIt(t *testing.T) {
 	folder := t.TempDir()
 	makeFiles(t, folder, []string{"ada.py", "results.csv", "results.json", "index.html", "students/ada.html"})
 	makeOutput(t, folder)
-	if found, err := Find(folder, nil); err == nil {
+	if found, err := collect.Find(folder, nil); err == nil {
 		t.Errorf("found %q; want an error", describeEntries(found.Submissions))
 	}
 }
@@ -74,7 +75,7 @@ func TestFindSkipsOutputFolders(t *testing.T) {
 	if err := os.Truncate(filepath.Join(folder, "killed/state/journal.jsonl"), 0); err != nil {
 		t.Fatal(err)
 	}
-	found, err := Find(folder, nil)
+	found, err := collect.Find(folder, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -92,7 +93,7 @@ func TestAnOutputFolderInsideDoesNotHideAnExport(t *testing.T) {
 	folder := t.TempDir()
 	makeFiles(t, folder, []string{"export/A B_1_assignsubmission_file/a.py"})
 	makeOutput(t, filepath.Join(folder, "graded"))
-	if found, err := Find(folder, nil); err != nil || found.Layout != "Moodle" || len(found.Outputs) != 1 {
+	if found, err := collect.Find(folder, nil); err != nil || found.Layout != "Moodle" || len(found.Outputs) != 1 {
 		t.Errorf("found %+v (%v); want the Moodle export, and graded left out", found, err)
 	}
 }
@@ -102,7 +103,7 @@ func TestFindRejectsAnOutputFolder(t *testing.T) {
 	folder := t.TempDir()
 	makeFiles(t, folder, []string{"results.csv", "students/ada.html"})
 	makeOutput(t, folder)
-	if found, err := Find(folder, nil); err == nil {
+	if found, err := collect.Find(folder, nil); err == nil {
 		t.Errorf("found %q; want an error", describeEntries(found.Submissions))
 	}
 }
@@ -135,7 +136,7 @@ func TestAnOutputFolderMustNotMixWithTheSubmissions(t *testing.T) {
 			t.Fatal(err)
 		}
 		folder, out := filepath.Join(root, test.folder), root+"/"+test.out
-		found, err := Find(folder, []string{out})
+		found, err := collect.Find(folder, []string{out})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -153,7 +154,7 @@ func TestAnExcludedPathMayBeGivenThroughALink(t *testing.T) {
 	if err := os.Symlink("class", filepath.Join(root, "link")); err != nil {
 		t.Fatal(err)
 	}
-	found, err := Find(filepath.Join(root, "class"), []string{filepath.Join(root, "link", "roster.csv")})
+	found, err := collect.Find(filepath.Join(root, "class"), []string{filepath.Join(root, "link", "roster.csv")})
 	if err != nil {
 		t.Fatal(err)
 	}

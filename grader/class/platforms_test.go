@@ -4,16 +4,17 @@ import (
 	"slices"
 	"testing"
 
+	"isrgrade/grader/class/collect"
 	"isrgrade/grader/class/record/students"
 )
 
 func TestARosterGivesAMoodleGroupItsMembers(t *testing.T) {
 	t.Parallel()
-	roster, err := parseRoster("ws.csv", []byte("Identifier,Full name,Group\nParticipant 5,Ann Ash,Team A\nParticipant 6,Bo Birch,Team A\nParticipant 7,Cy Dale,Team B\n"))
+	roster, err := collect.ParseRoster("ws.csv", []byte("Identifier,Full name,Group\nParticipant 5,Ann Ash,Team A\nParticipant 6,Bo Birch,Team A\nParticipant 7,Cy Dale,Team B\n"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	submissions := fromStored([]students.Student{{ID: "7", Name: "Team A", Program: "Team A_7_assignsubmission_file"}})
+	submissions := collect.FromStored([]students.Student{{ID: "7", Name: "Team A", Program: "Team A_7_assignsubmission_file"}})
 	gaps := roster.Join(submissions)
 	if got := submissions[0].MemberIDs(); !slices.Equal(got, []string{"5", "6"}) ||
 		!slices.Equal(labels(gaps.Missing), []string{"Cy Dale (7)"}) {
@@ -29,7 +30,7 @@ func TestARosterMayBeAWorkbook(t *testing.T) {
 		packed{name: "xl/sharedStrings.xml", text: `<sst><si><t>id</t></si><si><t>name</t></si><si><r><t>Ann </t></r><r><t>Ash</t></r></si></sst>`},
 		packed{name: "xl/s.xml", text: `<worksheet><sheetData><row r="2"><c r="A2" t="s"><v>0</v></c><c r="C2" t="s"><v>1</v></c></row>
 			<row r="3"><c r="A3"><v>2.0260001E7</v></c><c r="B3"><v>1</v></c><c r="C3" t="s"><v>2</v></c></row></sheetData></worksheet>`})
-	roster, err := parseRoster("r.xlsx", book)
+	roster, err := collect.ParseRoster("r.xlsx", book)
 	if err != nil {
 		t.Fatal(err)
 	}

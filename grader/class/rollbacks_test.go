@@ -5,12 +5,15 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/decide"
+	"isrgrade/grader/class/merge"
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/session"
 	"isrgrade/grader/result"
 )
 
-func listsRollback(done Report) bool {
+func listsRollback(done session.Report) bool {
 	return slices.ContainsFunc(done.Summary.Attention, func(c attention.Concern) bool {
 		return strings.HasPrefix(c.Title, "returns to files that were replaced") && c.Entries[0].ID == "ada"
 	})
@@ -27,30 +30,30 @@ func afterResubmission(t *testing.T) *classroom {
 	return class
 }
 
-func (s *classroom) checkRollback(after string, done Report, listed bool, verdict result.Verdict) {
+func (s *classroom) checkRollback(after string, done session.Report, listed bool, verdict result.Verdict) {
 	s.t.Helper()
 	if got := s.results()["ada"].Verdict; got != verdict || listsRollback(done) != listed {
 		s.t.Fatalf("after %s, the verdict is %s and the list %v; want %s, and listed: %t", after, got, done.Summary.Attention, verdict, listed)
 	}
 }
 
-func (s *classroom) mustDecide(request Request) {
+func (s *classroom) mustDecide(request decide.Request) {
 	s.t.Helper()
-	if _, _, err := RecordDecision(s.plan.Out, request, findTrack); err != nil {
+	if _, _, err := decide.Record(s.plan.Out, request, findTrack); err != nil {
 		s.t.Fatal(err)
 	}
 }
 
-func (s *classroom) mustMerge(other string) Report {
+func (s *classroom) mustMerge(other string) session.Report {
 	s.t.Helper()
-	done, err := Merge([]string{other}, s.plan.Out, "", findTrack)
+	done, err := merge.Run([]string{other}, s.plan.Out, "", findTrack)
 	if err != nil {
 		s.t.Fatal(err)
 	}
 	return done
 }
 
-var acceptAda = Request{IDs: []string{"ada"}, Adjustment: decision.Adjustment{Reviewed: true}}
+var acceptAda = decide.Request{IDs: []string{"ada"}, Adjustment: decision.Adjustment{Reviewed: true}}
 
 func TestAReturnToReplacedFilesIsListedUntilItIsCorrectedOrAccepted(t *testing.T) {
 	t.Parallel()
@@ -97,9 +100,9 @@ func TestUndoingTheChoiceOfAProgramIsNoReturn(t *testing.T) {
 	class := newClassroom(t, map[string]string{"ada/one.sh": scriptWith(), "ada/two.sh": scriptWith("shrink-at-limit"), "ben.sh": scriptWith()})
 	class.plan.Grading.Options.ScoreOnly = true
 	class.run()
-	class.mustDecide(Request{IDs: []string{"ada"}, Adjustment: decision.Adjustment{Program: "two.sh"}})
+	class.mustDecide(decide.Request{IDs: []string{"ada"}, Adjustment: decision.Adjustment{Program: "two.sh"}})
 	class.checkRollback("the choice", class.run(), false, result.WrongAnswer)
-	class.mustDecide(Request{IDs: []string{"ada"}, Undo: true})
+	class.mustDecide(decide.Request{IDs: []string{"ada"}, Undo: true})
 	if done := class.run(); listsRollback(done) {
 		t.Errorf("the list is %v", done.Summary.Attention)
 	}

@@ -5,22 +5,24 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/collect"
 	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/session"
 )
 
 // joinFiles matches a roster with plain files, and also returns the notes or the error.
 func joinFiles(t *testing.T, text string, files ...string) (*students.RosterGaps, string) {
 	t.Helper()
-	roster, err := parseRoster("class.csv", []byte(text))
+	roster, err := collect.ParseRoster("class.csv", []byte(text))
 	if err != nil {
 		t.Fatal(err)
 	}
-	var submissions []Submission
+	var submissions []collect.Submission
 	for _, file := range files {
 		student := students.Student{ID: strings.TrimSuffix(file, ".c"), Program: file}
-		submissions = append(submissions, Submission{Student: student})
+		submissions = append(submissions, collect.Submission{Student: student})
 	}
-	state := new(StoredState)
+	state := new(session.StoredState)
 	gaps, err := state.JoinRoster(roster, submissions)
 	if err != nil {
 		return gaps, err.Error()
@@ -64,15 +66,15 @@ func TestTheColumnsOfARosterAreFoundAndNamed(t *testing.T) {
 }
 
 func TestAStoredRosterOpensWithoutAHeaderRow(t *testing.T) {
-	roster, err := parseRoster("class.csv", []byte("40017\n40018\n40019\n"))
+	roster, err := collect.ParseRoster("class.csv", []byte("40017\n40018\n40019\n"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	submissions := fromStored([]students.Student{{ID: "40018", Program: "40018.c"}})
-	if _, err := new(StoredState).JoinRoster(roster, submissions); err == nil {
+	submissions := collect.FromStored([]students.Student{{ID: "40018", Program: "40018.c"}})
+	if _, err := new(session.StoredState).JoinRoster(roster, submissions); err == nil {
 		t.Error("the roster is accepted as a new one")
 	}
-	state := &StoredState{roster: *roster.source}
+	state := &session.StoredState{RosterCopy: *roster.Source}
 	_, err = state.JoinRoster(roster, submissions)
 	if notes := strings.Join(state.Notes, "\n"); err != nil || !strings.Contains(notes, "no header row") {
 		t.Errorf("got the error %v and the notes %q; want only a note on the header", err, notes)
@@ -99,11 +101,11 @@ func TestAnUnmatchedFileNamesItsLikelyAuthor(t *testing.T) {
 }
 
 func TestAPlatformsSubmissionMayOnlyBeThatOfANamesake(t *testing.T) {
-	roster, err := parseRoster("class.csv", []byte("username,name\nab12,Ada Abbot\n"))
+	roster, err := collect.ParseRoster("class.csv", []byte("username,name\nab12,Ada Abbot\n"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	gaps := roster.Join(fromStored([]students.Student{
+	gaps := roster.Join(collect.FromStored([]students.Student{
 		{ID: "501", Name: "Ada Abbot", Program: "Ada Abbot_501_assignsubmission_file"},
 		{ID: "502", Name: "Ada Cole", Program: "Ada Cole_502_assignsubmission_file"},
 	}))
@@ -119,12 +121,12 @@ func TestBrightspaceMayPutTheStudentsIDBeforeTheName(t *testing.T) {
 		"4102-6203 - aash - Ada Ash - Mar 1, 2027 930 AM - leader.sh":  scriptWith(),
 		"4103-6203 - Birch - Ben - Mar 1, 2027 930 AM - leader.sh":     scriptWith(),
 	})
-	found, err := Find(class.dir, nil)
+	found, err := collect.Find(class.dir, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
 	const text = "OrgDefinedId,Username,Name\n#N012,#ada,Ada Ash\n#N034,#aash,Ada Ash\n#N056,#ben,Ben Birch\n"
-	roster, err := parseRoster("grades.csv", []byte(text))
+	roster, err := collect.ParseRoster("grades.csv", []byte(text))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/collect"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/store/folder"
 	"isrgrade/grader/result"
@@ -40,11 +41,11 @@ func TestARosterIsReadAsPlatformsAndSpreadsheetsWriteIt(t *testing.T) {
 		{"a roster without names leaves the platform's", "id\n42\n", "42", "", "from the platform"},
 	} {
 		t.Run(test.why, func(t *testing.T) {
-			roster, err := parseRoster("roster.csv", []byte(test.text))
+			roster, err := collect.ParseRoster("roster.csv", []byte(test.text))
 			if err != nil {
 				t.Fatal(err)
 			}
-			submissions := fromStored([]students.Student{{ID: test.id, Email: test.email, Name: "from the platform"}})
+			submissions := collect.FromStored([]students.Student{{ID: test.id, Email: test.email, Name: "from the platform"}})
 			gaps := roster.Join(submissions)
 			if submissions[0].Name != test.want {
 				t.Errorf("the name is %q; want %q", submissions[0].Name, test.want)
@@ -73,7 +74,7 @@ func hasSeveral(gaps *students.RosterGaps, label string, submissions ...string) 
 func TestTheOrderOfTheColumnsDoesNotMatter(t *testing.T) {
 	t.Parallel()
 	for _, text := range []string{"Student,ID,SIS Login ID\nAda,123,ada\n", "SIS Login ID,ID,Student\nada,123,Ada\n"} {
-		roster, err := parseRoster("roster.csv", []byte(text))
+		roster, err := collect.ParseRoster("roster.csv", []byte(text))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -85,11 +86,11 @@ func TestTheOrderOfTheColumnsDoesNotMatter(t *testing.T) {
 
 func TestUnmatchedStudentsAndSubmissionsAreListed(t *testing.T) {
 	t.Parallel()
-	roster, err := parseRoster("roster.csv", []byte("id,name\n1,Ada\n2,Alan\n3,\n"))
+	roster, err := collect.ParseRoster("roster.csv", []byte("id,name\n1,Ada\n2,Alan\n3,\n"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	gaps := roster.Join(fromStored([]students.Student{{ID: "1"}, {ID: "4"}}))
+	gaps := roster.Join(collect.FromStored([]students.Student{{ID: "1"}, {ID: "4"}}))
 	if !slices.Equal(labels(gaps.Unknown), []string{"4"}) {
 		t.Errorf("unknown submissions are %q; want 4", labels(gaps.Unknown))
 	}
@@ -100,7 +101,7 @@ func TestUnmatchedStudentsAndSubmissionsAreListed(t *testing.T) {
 
 func TestEveryMemberOfAGroupCountsAsHavingSubmitted(t *testing.T) {
 	t.Parallel()
-	roster, err := parseRoster("roster.csv", []byte("SID,Email,Name\n7,alan@example.org,\"Turing, Alan\"\n8,grace@example.org,\"Hopper, Grace\"\n9,kurt@example.org,\"Gödel, Kurt\"\n"))
+	roster, err := collect.ParseRoster("roster.csv", []byte("SID,Email,Name\n7,alan@example.org,\"Turing, Alan\"\n8,grace@example.org,\"Hopper, Grace\"\n9,kurt@example.org,\"Gödel, Kurt\"\n"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -136,7 +137,7 @@ func TestEveryMemberOfAGroupCountsAsHavingSubmitted(t *testing.T) {
 			[]string{"Mal Lory (submission_12)"},
 		},
 	} {
-		submissions := fromStored([]students.Student{
+		submissions := collect.FromStored([]students.Student{
 			{ID: "submission_12", Name: "from the platform", Members: test.members},
 		})
 		gaps := roster.Join(submissions)
@@ -152,11 +153,11 @@ func TestEveryMemberOfAGroupCountsAsHavingSubmitted(t *testing.T) {
 
 func TestAGroupThatTheRosterDoesNotKnowKeepsItsNames(t *testing.T) {
 	t.Parallel()
-	roster, err := parseRoster("roster.csv", []byte("id,name\n1,Ada\n"))
+	roster, err := collect.ParseRoster("roster.csv", []byte("id,name\n1,Ada\n"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	submissions := fromStored([]students.Student{{ID: "submission_12", Name: "Alan, Grace", Members: []students.Member{
+	submissions := collect.FromStored([]students.Student{{ID: "submission_12", Name: "Alan, Grace", Members: []students.Member{
 		{ID: "7", Name: "Alan", Email: ""},
 		{ID: "8", Name: "Grace", Email: ""},
 	}}})
@@ -169,11 +170,11 @@ func TestAGroupThatTheRosterDoesNotKnowKeepsItsNames(t *testing.T) {
 
 func TestAnIndividualAndAGroupSubmissionAreReportedAsSeveral(t *testing.T) {
 	t.Parallel()
-	roster, err := parseRoster("roster.csv", []byte("id,name\n7,Alan\n8,Grace\n"))
+	roster, err := collect.ParseRoster("roster.csv", []byte("id,name\n7,Alan\n8,Grace\n"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	gaps := roster.Join(fromStored([]students.Student{
+	gaps := roster.Join(collect.FromStored([]students.Student{
 		{ID: "7"},
 		{ID: "submission_12", Members: []students.Member{
 			{ID: "7", Name: "Alan", Email: ""},
@@ -187,11 +188,11 @@ func TestAnIndividualAndAGroupSubmissionAreReportedAsSeveral(t *testing.T) {
 
 func TestSeveralSubmissionsOfOneStudentAreReported(t *testing.T) {
 	t.Parallel()
-	roster, err := parseRoster("roster.csv", []byte("id,login,name\n1,ada,Ada\n2,alan,Alan\n"))
+	roster, err := collect.ParseRoster("roster.csv", []byte("id,login,name\n1,ada,Ada\n2,alan,Alan\n"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	gaps := roster.Join(fromStored([]students.Student{{ID: "1"}, {ID: "2"}, {ID: "ADA"}}))
+	gaps := roster.Join(collect.FromStored([]students.Student{{ID: "1"}, {ID: "2"}, {ID: "ADA"}}))
 	if !hasSeveral(gaps, "Ada (1)", "1", "ADA") {
 		t.Errorf("Several = %v; want only Ada", gaps.Several)
 	}
@@ -210,7 +211,7 @@ func TestAnErrorInARosterNamesItsLine(t *testing.T) {
 		{"an id that a spreadsheet shortened", "id,name\n1,Ada\n1.23457E+11,Alan\n", 3},
 		{"the same with a comma", "id;name\n1;Ada\n1,23457E+11;Alan\n", 3},
 	} {
-		_, err := parseRoster("roster.csv", []byte(test.text))
+		_, err := collect.ParseRoster("roster.csv", []byte(test.text))
 		var wrong *inputfile.Error
 		if !errors.As(err, &wrong) || wrong.Line != test.line {
 			t.Errorf("%s: the error is %v; want one in line %d", test.why, err, test.line)
@@ -223,9 +224,9 @@ func FuzzARosterNeverPanics(f *testing.F) {
 	f.Add("\xff\xfei\x00d\x00")
 	f.Add("\ufeffid;name\n\"1\n")
 	f.Fuzz(func(t *testing.T, text string) {
-		roster, err := parseRoster("roster.csv", []byte(text))
+		roster, err := collect.ParseRoster("roster.csv", []byte(text))
 		if err == nil {
-			roster.Join(fromStored([]students.Student{{ID: "1"}}))
+			roster.Join(collect.FromStored([]students.Student{{ID: "1"}}))
 		}
 	})
 }
@@ -233,11 +234,11 @@ func FuzzARosterNeverPanics(f *testing.F) {
 // GitHub Classroom's roster has the name in its identifier, and an empty name.
 func TestAStudentWithoutANameIsCalledByTheIdentifier(t *testing.T) {
 	t.Parallel()
-	roster, err := parseRoster("classroom_roster.csv", []byte("\"identifier\",\"github_username\",\"github_id\",\"name\"\n\"Lovelace, Ada\",\"ada-l\",\"42\",\"\"\n\"s7\",\"alan\",\"43\",\"Alan Turing\"\n"))
+	roster, err := collect.ParseRoster("classroom_roster.csv", []byte("\"identifier\",\"github_username\",\"github_id\",\"name\"\n\"Lovelace, Ada\",\"ada-l\",\"42\",\"\"\n\"s7\",\"alan\",\"43\",\"Alan Turing\"\n"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	submissions := fromStored([]students.Student{{ID: "ada-l"}, {ID: "alan"}})
+	submissions := collect.FromStored([]students.Student{{ID: "ada-l"}, {ID: "alan"}})
 	roster.Join(submissions)
 	if submissions[0].Name != "Lovelace, Ada" || submissions[1].Name != "Alan Turing" {
 		t.Errorf("the names are %q and %q; want the identifier, and the name where there is one",
@@ -250,7 +251,7 @@ func TestLatenessComesFromThePlatformAndChangesNoPoints(t *testing.T) {
 	s := newClassroom(t, map[string]string{"ada_LATE_1_11_leader.sh": scriptWith("hw-decreases"), "alan_2_12_leader.sh": scriptWith("hw-decreases")})
 	s.run()
 	results := s.results()
-	if results["1"].Late != PlatformSaysLate || results["2"].Late != "" ||
+	if results["1"].Late != collect.PlatformSaysLate || results["2"].Late != "" ||
 		results["1"].Score() != results["2"].Score() {
 		t.Errorf("ada is %q with %s, alan %q with %s; want ada late, and the same points",
 			results["1"].Late, results["1"].Score(), results["2"].Late, results["2"].Score())
@@ -259,7 +260,7 @@ func TestLatenessComesFromThePlatformAndChangesNoPoints(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if at := slices.Index(rows[0], "late"); at < 0 || rows[1][at] != PlatformSaysLate || rows[2][at] != "" {
+	if at := slices.Index(rows[0], "late"); at < 0 || rows[1][at] != collect.PlatformSaysLate || rows[2][at] != "" {
 		t.Errorf("the gradebook does not say who is late:\n%s", s.file(folder.CSVFile))
 	}
 	if !regexp.MustCompile(`(?s)Late work[^<]*: 1</h3>.*<td><bdi>late<`).MatchString(s.file(folder.IndexFile)) {
@@ -270,11 +271,11 @@ func TestLatenessComesFromThePlatformAndChangesNoPoints(t *testing.T) {
 func TestARosterMayHaveALatenessColumn(t *testing.T) {
 	t.Parallel()
 	for cell, want := range map[string]string{"00:00:00": "", "26:03:00": "26:03:00", "": "", "No": "", "1 day": "1 day"} {
-		roster, err := parseRoster("grades.csv", []byte("SID,Name,Lateness (H:M:S)\n7,Ada,"+cell+"\n"))
+		roster, err := collect.ParseRoster("grades.csv", []byte("SID,Name,Lateness (H:M:S)\n7,Ada,"+cell+"\n"))
 		if err != nil {
 			t.Fatal(err)
 		}
-		submissions := fromStored([]students.Student{{ID: "7"}})
+		submissions := collect.FromStored([]students.Student{{ID: "7"}})
 		if roster.Join(submissions); submissions[0].Late != want {
 			t.Errorf("cell %q: Late = %q; want %q", cell, submissions[0].Late, want)
 		}

@@ -12,6 +12,8 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/batch"
+	"isrgrade/grader/class/merge"
 	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/store/folder"
@@ -89,7 +91,7 @@ func TestAnInterruptedRunResumesWithTheSameReports(t *testing.T) {
 		}
 		_, err := s.tryRun(ctx)
 		cancel()
-		var stopped *InterruptedError
+		var stopped *batch.InterruptedError
 		if !errors.As(err, &stopped) || stopped.Done < stopAfter || stopped.All != len(sampleClass()) {
 			t.Fatalf("the stopped run returned %v; want an InterruptedError with its progress", err)
 		}
@@ -166,7 +168,7 @@ func TestAGroupHasOneRowThatNamesItsMembers(t *testing.T) {
 	want := s.reports()
 	folders := gradeInShards(t, s, 2)
 	s.plan.Out = filepath.Join(t.TempDir(), "merged")
-	if _, err := Merge(folders, s.plan.Out, "", findTrack); err != nil {
+	if _, err := merge.Run(folders, s.plan.Out, "", findTrack); err != nil {
 		t.Fatal(err)
 	}
 	sameReports(t, s.reports(), want)

@@ -6,6 +6,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"isrgrade/grader/class/decide"
 	"isrgrade/grader/class/platform/planreport"
 	"isrgrade/grader/class/platform/sheetroute"
 	"isrgrade/grader/class/record/decision"
@@ -38,7 +39,7 @@ func (m *platformModel) follow(r *rapid.T, section int, differences []planreport
 		stays := slices.ContainsFunc(d.Hold, func(e attention.AttentionEntry) bool { return e.NotDismissible })
 		switch {
 		case d.Hold != nil && !stays && !isWaiting: // the new download had no new files
-			m.class.decide(Request{IDs: []string{d.ID}, Adjustment: decision.Adjustment{Reviewed: true}})
+			m.class.decide(decide.Request{IDs: []string{d.ID}, Adjustment: decision.Adjustment{Reviewed: true}})
 		case strings.Contains(d.Why, "download the submissions again"), strings.Contains(d.Why, "run batch"):
 			m.batch(r)
 		case strings.Contains(d.Why, "the grader failed"):

@@ -10,6 +10,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"isrgrade/grader/class/grades"
 	"isrgrade/grader/class/platform/planreport"
 	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/result"
@@ -173,12 +174,12 @@ func (m *platformModel) checkAcceptedBefore(r *rapid.T, differences []planreport
 	}
 }
 
-func (m *platformModel) checkTwoDeductions(r *rapid.T, book Grades, rows []planreport.Difference) {
+func (m *platformModel) checkTwoDeductions(r *rapid.T, book grades.Grades, rows []planreport.Difference) {
 	for _, d := range rows {
 		var want result.Points
 		isSure := true
 		at := slices.IndexFunc(book.Results, func(graded assessment.Assessment) bool { return graded.ID == d.ID })
-		if deduct := book.store.Commands[d.ID].Adjustment.Deduct; deduct != nil && at >= 0 && m.hasLatePolicy(d.ID) {
+		if deduct := book.Store.Commands[d.ID].Adjustment.Deduct; deduct != nil && at >= 0 && m.hasLatePolicy(d.ID) {
 			want = *deduct
 			isSure = d.IsChanged && d.Grade == (book.Results[at].Score()-1000).String()
 		}

@@ -12,6 +12,11 @@ import (
 
 	"pgregory.net/rapid"
 
+	"isrgrade/grader/class/batch"
+	"isrgrade/grader/class/collect"
+	"isrgrade/grader/class/decide"
+	"isrgrade/grader/class/grades"
+	"isrgrade/grader/class/merge"
 	"isrgrade/grader/class/platform/planreport"
 	"isrgrade/grader/class/platform/sheetroute"
 	"isrgrade/grader/class/record/assessment"
@@ -26,7 +31,7 @@ import (
 )
 
 // plan adds the waiting programs to the class's folder, and returns the plan that grades it.
-func (m *platformModel) plan(r *rapid.T) Plan {
+func (m *platformModel) plan(r *rapid.T) batch.Plan {
 	for id, program := range m.waiting {
 		name := fmt.Sprintf("%s_%s_9%[2]s_leader.sh", strings.ToLower(strings.ReplaceAll(platformStudents[id], " ", "")), id)
 		if m.hasLatePolicy(id) {
@@ -39,7 +44,7 @@ func (m *platformModel) plan(r *rapid.T) Plan {
 		m.downloaded = append(m.downloaded, id)
 	}
 	clear(m.waiting)
-	found, err := Find(m.class.dir, nil)
+	found, err := collect.Find(m.class.dir, nil)
 	if err != nil {
 		r.Fatal(err)
 	}
@@ -51,10 +56,10 @@ func (m *platformModel) plan(r *rapid.T) Plan {
 func (m *platformModel) batch(r *rapid.T, only ...string) {
 	plan := m.plan(r)
 	plan.Only = only
-	done, err := Run(r.Context(), plan)
-	if errors.As(err, new(*OtherAssignmentError)) { // Everybody has handed in again, and the instructor says so.
+	done, err := batch.Run(r.Context(), plan)
+	if errors.As(err, new(*batch.OtherAssignmentError)) { // Everybody has handed in again, and the instructor says so.
 		plan.Regrade = true
-		done, err = Run(r.Context(), plan)
+		done, err = batch.Run(r.Context(), plan)
 	}
 	if err != nil {
 		r.Fatal(err)
@@ -79,11 +84,11 @@ func (m *platformModel) merge(r *rapid.T) {
 	plan, folders := m.plan(r), []string{m.t.TempDir(), m.t.TempDir()}
 	for i, out := range folders {
 		plan.Out, plan.Shard = out, manifest.Shard{Index: i + 1, Count: 2}
-		if _, err := Run(r.Context(), plan); err != nil {
+		if _, err := batch.Run(r.Context(), plan); err != nil {
 			r.Fatal(err)
 		}
 	}
-	done, err := Merge(folders, m.class.plan.Out, "", findTrack)
+	done, err := merge.Run(folders, m.class.plan.Out, "", findTrack)
 	if err != nil {
 		r.Fatal(err)
 	}
@@ -93,13 +98,13 @@ func (m *platformModel) merge(r *rapid.T) {
 
 func (m *platformModel) decide(r *rapid.T) {
 	value := new(result.Points(rapid.SampledFrom([]int64{0, 1000, 8000}).Draw(r, "points")))
-	request := rapid.SampledFrom([]Request{
+	request := rapid.SampledFrom([]decide.Request{
 		{Adjustment: decision.Adjustment{Points: value}},
 		{Adjustment: decision.Adjustment{Deduct: value}},
 		{Undo: true},
 	}).Draw(r, "request")
 	request.IDs = []string{m.student(r)}
-	_, done, err := RecordDecision(m.class.plan.Out, request, findTrack)
+	_, done, err := decide.Record(m.class.plan.Out, request, findTrack)
 	if errors.As(err, new(*refusal.Error)) || errors.As(err, new(*students.UnknownIDError)) {
 		return
 	}
@@ -113,8 +118,8 @@ func (m *platformModel) decide(r *rapid.T) {
 	}
 }
 
-func (m *platformModel) read(r *rapid.T, file download) (Grades, *sheetroute.Sheet) {
-	book, err := ReadGrades(m.class.plan.Out)
+func (m *platformModel) read(r *rapid.T, file download) (grades.Grades, *sheetroute.Sheet) {
+	book, err := grades.Read(m.class.plan.Out)
 	sheet, sheetErr := sheetroute.Read("sheet.csv", file.text)
 	if err := errors.Join(err, sheetErr); err != nil {
 		r.Fatal(err)
@@ -123,7 +128,7 @@ func (m *platformModel) read(r *rapid.T, file download) (Grades, *sheetroute.She
 }
 
 func (m *platformModel) list(r *rapid.T) attention.Attention {
-	book, err := ReadGrades(m.class.plan.Out)
+	book, err := grades.Read(m.class.plan.Out)
 	if err != nil {
 		r.Fatal(err)
 	}
@@ -132,7 +137,7 @@ func (m *platformModel) list(r *rapid.T) attention.Attention {
 
 // scores returns the final scores, and "?" for a submission that has none.
 func (m *platformModel) scores(r *rapid.T) map[string]string {
-	book, err := ReadGrades(m.class.plan.Out)
+	book, err := grades.Read(m.class.plan.Out)
 	if err != nil {
 		r.Fatal(err)
 	}
@@ -309,8 +314,8 @@ func (m *platformModel) deductAndAccept(r *rapid.T) {
 		return
 	}
 	deduct := func(points result.Points) {
-		request := Request{IDs: []string{id}, Adjustment: decision.Adjustment{Deduct: &points}}
-		_, _, err := RecordDecision(m.class.plan.Out, request, findTrack)
+		request := decide.Request{IDs: []string{id}, Adjustment: decision.Adjustment{Deduct: &points}}
+		_, _, err := decide.Record(m.class.plan.Out, request, findTrack)
 		if err != nil && !errors.As(err, new(*refusal.Error)) { // the grader may have failed
 			r.Fatal(err)
 		}

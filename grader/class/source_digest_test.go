@@ -1,12 +1,10 @@
 package class
 
 import (
-	"crypto/sha256"
-	"fmt"
 	"path/filepath"
-	"strings"
 	"testing"
 
+	"isrgrade/grader/class/collect"
 	"isrgrade/grader/internal/copies"
 )
 
@@ -31,7 +29,7 @@ func TestSourceDigestIgnoresCommentsAndWhiteSpace(t *testing.T) {
 		folder := t.TempDir()
 		makeFile(t, filepath.Join(folder, "one"+test.extension), test.one)
 		makeFile(t, filepath.Join(folder, "other"+test.extension), test.other)
-		one, other := copies.Digest(commentsOf, filepath.Join(folder, "one"+test.extension)), copies.Digest(commentsOf, filepath.Join(folder, "other"+test.extension))
+		one, other := copies.Digest(collect.CommentsOf, filepath.Join(folder, "one"+test.extension)), copies.Digest(collect.CommentsOf, filepath.Join(folder, "other"+test.extension))
 		if one == "" || (one == other) != test.same {
 			t.Errorf("%s: the digests are %q and %q; the same: want %t", test.why, one, other, test.same)
 		}
@@ -46,30 +44,12 @@ func TestSourceDigestIgnoresFileNames(t *testing.T) {
 	makeFile(t, filepath.Join(root, "alan/src/b.c"), "int main(){return f();}")
 	makeFile(t, filepath.Join(root, "alan/notes.txt"), "mine")
 	makeFile(t, filepath.Join(root, "text/notes.txt"), "mine")
-	ada := copies.Digest(commentsOf, filepath.Join(root, "ada"))
-	alan := copies.Digest(commentsOf, filepath.Join(root, "alan"))
+	ada := copies.Digest(collect.CommentsOf, filepath.Join(root, "ada"))
+	alan := copies.Digest(collect.CommentsOf, filepath.Join(root, "alan"))
 	if ada == "" || ada != alan {
 		t.Errorf("the digests are %q and %q; want the same", ada, alan)
 	}
-	if none := copies.Digest(commentsOf, filepath.Join(root, "text")); none != "" {
+	if none := copies.Digest(collect.CommentsOf, filepath.Join(root, "text")); none != "" {
 		t.Errorf("without a source the digest is %q; want none", none)
-	}
-}
-
-// Digests are stored, so what they cover must not change.
-func TestSourceDigestsCoverTheSameExtensionsAsStoredOnes(t *testing.T) {
-	sum := func(text string) string { return fmt.Sprintf("%x", sha256.Sum256([]byte(text))) }
-	for extensions, want := range map[string]string{
-		".c .h .cc .cpp .cxx .hpp .cs .go .java .js .kt .mjs .rs .ts .H": sum(sum("a#bd")),
-		".pl .py .rb .sh":                   sum(sum("ad")),
-		".bash .cjs .lua .php .hh .pm .txt": "",
-	} {
-		for extension := range strings.FieldsSeq(extensions) {
-			file := filepath.Join(t.TempDir(), "main"+extension)
-			makeFile(t, file, "a #b /* x */ // c\nd\n")
-			if got := copies.Digest(commentsOf, file); got != want {
-				t.Errorf("%s has the digest %q; want %q", extension, got, want)
-			}
-		}
 	}
 }

@@ -9,6 +9,10 @@ import (
 	"slices"
 	"testing"
 
+	"isrgrade/grader/class/batch"
+	"isrgrade/grader/class/collect"
+	"isrgrade/grader/class/decide"
+	"isrgrade/grader/class/grades"
 	"isrgrade/grader/class/platform/planreport"
 	"isrgrade/grader/class/platform/sheetroute"
 	"isrgrade/grader/class/record/decision"
@@ -110,18 +114,18 @@ func (m *termModel) batch(sheet, files snapshot, overLast bool) {
 	m.platform.noteRead(sheet)
 	m.download(files, overLast)
 	m.Log("batch with the sheet of", sheet.versions)
-	found, err := Find(m.class.dir, nil)
-	roster, rosterErr := parseRoster("sheet.csv", sheet.sheet)
+	found, err := collect.Find(m.class.dir, nil)
+	roster, rosterErr := collect.ParseRoster("sheet.csv", sheet.sheet)
 	m.must(errors.Join(err, rosterErr))
 	plan := m.class.plan
 	plan.Submissions = found.Submissions
 	plan.Folder = found.Folder
 	plan.Students = roster
 	plan.Roster = roster.Join(found.Submissions)
-	_, err = Run(m.Context(), plan)
-	if errors.As(err, new(*OtherAssignmentError)) { // Everybody has handed in again, and the instructor says so.
+	_, err = batch.Run(m.Context(), plan)
+	if errors.As(err, new(*batch.OtherAssignmentError)) { // Everybody has handed in again, and the instructor says so.
 		plan.Regrade = true
-		_, err = Run(m.Context(), plan)
+		_, err = batch.Run(m.Context(), plan)
 	}
 	m.must(err)
 }
@@ -136,13 +140,13 @@ func (m *termModel) nextAssignment() {
 		return m.class.file("results.csv") + m.class.file("state/facts.json") + m.class.file("state/journal.jsonl")
 	}
 	before := state()
-	if _, err := m.class.tryRun(m.Context()); !errors.As(err, new(*OtherAssignmentError)) || state() != before {
+	if _, err := m.class.tryRun(m.Context()); !errors.As(err, new(*batch.OtherAssignmentError)) || state() != before {
 		m.Fatalf("the next assignment ends with %v, or has changed the output folder", err)
 	}
 }
 
 func (m *termModel) open() *moodleTerm {
-	book, err := ReadGrades(m.class.plan.Out)
+	book, err := grades.Read(m.class.plan.Out)
 	m.must(err)
 	m.must(book.FindUngraded(nil))
 	return &moodleTerm{m, book}
@@ -172,7 +176,7 @@ func (m *termModel) fillAndUpload(d snapshot) {
 }
 
 func (m *termModel) decide(id string, decision decision.Adjustment) {
-	_, _, err := RecordDecision(m.class.plan.Out, Request{IDs: []string{id}, Adjustment: decision}, m.class.plan.Tracks)
+	_, _, err := decide.Record(m.class.plan.Out, decide.Request{IDs: []string{id}, Adjustment: decision}, m.class.plan.Tracks)
 	if errors.As(err, new(*refusal.Error)) { // there is no score to deduct from
 		return
 	}
@@ -301,7 +305,7 @@ func TestSampledFreshDownloadsNeedNoDecision(t *testing.T) {
 				m.Fatalf("verify lists %d students", open)
 			}
 		}
-		if ungraded := m.open().book.ungraded; ungraded != nil {
+		if ungraded := m.open().book.NewWork; ungraded != nil {
 			m.Errorf("after a batch, this work is ungraded: %+v", ungraded)
 		}
 		m.nextAssignment()

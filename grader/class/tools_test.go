@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"isrgrade/grader/class/merge"
 	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/result"
 	"isrgrade/runner"
@@ -72,7 +73,7 @@ func TestAMergeRefusesTwoVersionsInOneShard(t *testing.T) {
 	s.withTools(t, "gcc 2", "Lua 1")
 	s.plan.Only = []string{"ada"}
 	s.gradeShard(dir, 1)
-	if _, err := Merge(shards, filepath.Join(dir, "class"), "", findTrack); !strings.Contains(fmt.Sprint(err), "not the same tools") {
+	if _, err := merge.Run(shards, filepath.Join(dir, "class"), "", findTrack); !strings.Contains(fmt.Sprint(err), "not the same tools") {
 		t.Errorf("got %v", err)
 	}
 }
@@ -83,7 +84,7 @@ func TestOnlyAUsedToolBlocksAMerge(t *testing.T) {
 		s.withTools(t, "gcc 1", "Lua 1")
 		first := s.gradeShard(dir, 1)
 		s.withTools(t, gcc, "Lua 2")
-		_, err := Merge([]string{first, s.gradeShard(dir, 2)}, filepath.Join(dir, "class"), "", findTrack)
+		_, err := merge.Run([]string{first, s.gradeShard(dir, 2)}, filepath.Join(dir, "class"), "", findTrack)
 		if !regexp.MustCompile(want).MatchString(fmt.Sprint(err)) {
 			t.Errorf("%q: got %v, want %s", gcc, err, want)
 		}
@@ -102,11 +103,11 @@ func TestAMergeNamesAStaleShardAndOneWithAJudgeError(t *testing.T) {
 	stale := s.gradeShard(dir, 2)
 	handIn("#2")
 	shards := []string{s.gradeShard(dir, 1), stale}
-	if _, err := Merge(shards, filepath.Join(dir, "class"), "", findTrack); !strings.HasSuffix(fmt.Sprint(err), "run again: "+stale) {
+	if _, err := merge.Run(shards, filepath.Join(dir, "class"), "", findTrack); !strings.HasSuffix(fmt.Sprint(err), "run again: "+stale) {
 		t.Errorf("got %v, want advice to run %s again", err, stale)
 	}
 	s.gradeShard(dir, 2)
-	if done, err := Merge(shards, filepath.Join(dir, "class"), "", findTrack); err != nil || !slices.Equal(done.FailedIn, shards[:1]) {
+	if done, err := merge.Run(shards, filepath.Join(dir, "class"), "", findTrack); err != nil || !slices.Equal(done.FailedIn, shards[:1]) {
 		t.Errorf("got %v and judge errors in %v", err, done.FailedIn)
 	}
 }
@@ -116,7 +117,7 @@ func TestAMergeTakesTheScoreOfARegrade(t *testing.T) {
 	healthy := s.plan.Open
 	s.plan.Open = func(context.Context) (runner.Runner, error) { return &silentRunner{}, nil }
 	for _, accepted := range []int{0, 2} {
-		done, err := Merge([]string{s.gradeShard(dir, 1), s.gradeShard(dir, 2)}, filepath.Join(dir, "class"), "", findTrack)
+		done, err := merge.Run([]string{s.gradeShard(dir, 1), s.gradeShard(dir, 2)}, filepath.Join(dir, "class"), "", findTrack)
 		if err != nil || done.Summary.Verdicts[result.Accepted] != accepted || done.FailedIn != nil {
 			t.Fatalf("got %v and %v, want %d accepted", err, done.Summary.Verdicts, accepted)
 		}

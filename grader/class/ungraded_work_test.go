@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/grades"
 	"isrgrade/grader/class/platform/sheetroute"
 )
 
@@ -34,7 +35,7 @@ func TestWorkThatNoRunHasSeenGetsNoZeroAndStopsVerify(t *testing.T) {
 				class.write("ada.sh", scriptWith())
 				class.write(test.file, test.text)
 			}
-			book, err := ReadGrades(class.plan.Out)
+			book, err := grades.Read(class.plan.Out)
 			findErr := book.FindUngraded([]string{filepath.Join(class.dir, "own.sh")})
 			filled, fillErr := book.FillSheet(sheet, sheetroute.Options{ZeroMissing: true})
 			verified, verifyErr := book.FillSheet(sheet, sheetroute.Options{Verify: true})

@@ -13,15 +13,16 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/cases"
+	"isrgrade/grader/class/batch"
+	"isrgrade/grader/class/collect"
 	"isrgrade/grader/class/report/pages"
 	"isrgrade/grader/class/store/folder"
-	"isrgrade/grader/class/store/manifest"
-	"isrgrade/grader/result"
-
-	"isrgrade/cases"
 	"isrgrade/grader/class/store/journal"
+	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/internal/intake/archive"
+	"isrgrade/grader/result"
 )
 
 func openTestJournal(t *testing.T, path string) *journal.Journal {
@@ -55,7 +56,7 @@ func TestARefusedSubmissionKeepsItsStoredKeyWhateverTheWording(t *testing.T) {
 	if err := os.Symlink("other.py", link); err != nil {
 		t.Fatal(err)
 	}
-	got := newJob(journal.Key{}, Submission{Files: []File{{Path: link, As: "ada.py"}}}).key.Content
+	got := collect.Submission{Files: []collect.File{{Path: link, As: "ada.py"}}}.Content().Digest
 	if stored := "program.py: program.py is a link; put the file itself there"; got != journal.HexDigest(stored) {
 		t.Errorf("the content of a link is not the digest of %q", stored)
 	}
@@ -141,7 +142,7 @@ func TestStoredCasesArePrivateAndEditsAreRefused(t *testing.T) {
 
 func TestAPageShowsTheSourceAsBoundedText(t *testing.T) {
 	t.Parallel()
-	s := newClassroom(t, map[string]string{"ada.sh": scriptWith() + "# </pre><script>\x1b\u202e\n" + strings.Repeat("#\n", maxSourceBytes) + "# the end\n"})
+	s := newClassroom(t, map[string]string{"ada.sh": scriptWith() + "# </pre><script>\x1b\u202e\n" + strings.Repeat("#\n", collect.MaxSourceBytes) + "# the end\n"})
 	s.run()
 	page := s.file("students/ada.html")
 	if !strings.Contains(page, "&lt;/pre&gt;&lt;script&gt;") || strings.ContainsAny(page, "\x1b\u202e") {
@@ -166,7 +167,7 @@ func TestTheSourceOfAFolderIsItsOwnFiles(t *testing.T) {
 		t.Skipf("needs symbolic links: %v", err)
 	}
 	var got result.Source
-	if readSource(&got, intake.Part{Path: folder}); len(got.Files) != 1 || got.Files[0].Name != "main.py" {
+	if collect.ReadSource(&got, intake.Part{Path: folder}); len(got.Files) != 1 || got.Files[0].Name != "main.py" {
 		t.Errorf("the source is %+v; want main.py alone", got)
 	}
 }
@@ -209,12 +210,12 @@ func TestASlurmTaskByItselfIsNotTheWholeClass(t *testing.T) {
 	env := map[string]string{"SLURM_ARRAY_TASK_ID": "2", "SLURM_ARRAY_TASK_MIN": "2", "SLURM_ARRAY_TASK_COUNT": "1"}
 	lookUp := func(name string) (string, bool) { value, found := env[name]; return value, found }
 	s := newClassroom(t, map[string]string{"ada.txt": "no program"})
-	if shard, _, err := ShardOfTask(lookUp, s.plan.Out); !strings.Contains(fmt.Sprint(err), "--shard") {
+	if shard, _, err := batch.ShardOfTask(lookUp, s.plan.Out); !strings.Contains(fmt.Sprint(err), "--shard") {
 		t.Errorf("without an output folder: %s, %v; want an error that names --shard", shard, err)
 	}
 	s.plan.Shard = manifest.Shard{Index: 3, Count: 4}
 	s.run()
-	if shard, _, err := ShardOfTask(lookUp, s.plan.Out); err != nil || shard != s.plan.Shard {
+	if shard, _, err := batch.ShardOfTask(lookUp, s.plan.Out); err != nil || shard != s.plan.Shard {
 		t.Errorf("with the folder of shard 3/4: %s, %v", shard, err)
 	}
 }

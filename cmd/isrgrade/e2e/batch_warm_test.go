@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"isrgrade/cases/tracks"
-	"isrgrade/grader/class"
+	"isrgrade/grader/class/grades"
 	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
@@ -20,7 +20,7 @@ import (
 func batchResults(t *testing.T, folder, out string, flags ...string) ([]assessment.Assessment, outcome) {
 	t.Helper()
 	done := call(t, slices.Concat([]string{"batch", noSettings}, flags, []string{folder, "-o", out})...)
-	book, err := class.ReadGrades(out)
+	book, err := grades.Read(out)
 	if err != nil {
 		t.Fatalf("%v\n%s", err, done.errOut)
 	}

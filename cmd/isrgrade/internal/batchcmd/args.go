@@ -8,7 +8,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/cmdflag"
 	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader/class"
+	"isrgrade/grader/class/collect"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/suggest"
 )
@@ -39,7 +39,7 @@ func submissionsFolder(c *console.Console, ctx *cli.Context) (string, error) {
 	if err != nil {
 		return "", usage.Errorf("read the submissions: %w", err)
 	}
-	if !info.IsDir() && !class.IsArchive(folder) {
+	if !info.IsDir() && !collect.IsArchive(folder) {
 		return "", usage.Errorf("%s is not a folder or an archive; give the download from the platform, "+
 			"or a folder with all submissions", folder)
 	}
@@ -51,6 +51,6 @@ func submissionsFolder(c *console.Console, ctx *cli.Context) (string, error) {
 
 // mayBeOutput reports whether a path is new or an output folder, and so is no second folder of submissions.
 func mayBeOutput(path string) bool {
-	_, isOutput := class.OutputFiles(path)
+	_, isOutput := collect.OutputFiles(path)
 	return !osfile.Exists(path) || isOutput
 }

@@ -23,7 +23,9 @@ import (
 	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader/class"
+	"isrgrade/grader/class/batch"
+	"isrgrade/grader/class/collect"
+	"isrgrade/grader/class/session"
 	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/result"
 	"isrgrade/internal/osfile"
@@ -55,7 +57,7 @@ func New(c *console.Console) *cli.Command {
 }
 
 func run(c *console.Console, ctx *cli.Context) error {
-	state := class.LoadState(ctx.String("output")) // what the last run stored in the output folder
+	state := session.LoadState(ctx.String("output")) // what the last run stored in the output folder
 	if err := state.CheckRelease(); err != nil {
 		return usage.Wrap(err)
 	}
@@ -96,7 +98,7 @@ func run(c *console.Console, ctx *cli.Context) error {
 		return err
 	}
 	if cfg.IsEditionOpen() && !state.HasRun() {
-		if err := cfg.CheckHandedIn(class.HandedInSettings(ctx.Context, plan)); err != nil {
+		if err := cfg.CheckHandedIn(batch.HandedInSettings(ctx.Context, plan)); err != nil {
 			return err
 		}
 	}
@@ -104,22 +106,22 @@ func run(c *console.Console, ctx *cli.Context) error {
 }
 
 // grade carries out the plan, and prints the summary. The argument layout is that of the download.
-func grade(c *console.Console, ctx *cli.Context, cfg config.Config, plan class.Plan, layout string) error {
+func grade(c *console.Console, ctx *cli.Context, cfg config.Config, plan batch.Plan, layout string) error {
 	if err := moodlelogin.Protect(c, cfg); err != nil {
 		return err
 	}
 	bar := display.NewBatchProgress(c.Stderr)
 	plan.Watch = bar.Callbacks()
-	result, err := class.Run(ctx.Context, plan)
+	result, err := batch.Run(ctx.Context, plan)
 	bar.Finish()
-	if other, ok := errors.AsType[*class.OtherExerciseError](err); ok {
+	if other, ok := errors.AsType[*batch.OtherExerciseError](err); ok {
 		return askWhichExercise(ctx, cfg, other)
 	}
-	if other, ok := errors.AsType[*class.OtherAssignmentError](err); ok {
+	if other, ok := errors.AsType[*batch.OtherAssignmentError](err); ok {
 		return askWhichAssignment(ctx, other)
 	}
 	if other, ok := errors.AsType[*manifest.OtherTrackError](err); ok && !ctx.IsSet("track") &&
-		slices.Contains(setup.LastFlags(class.LoadState(plan.Out)), "track") {
+		slices.Contains(setup.LastFlags(session.LoadState(plan.Out)), "track") {
 		err = fmt.Errorf("%w or, if this is the same assignment, give --track %s as before", err, other.Has)
 	}
 	if err != nil {
@@ -145,27 +147,27 @@ func grade(c *console.Console, ctx *cli.Context, cfg config.Config, plan class.P
 // batchPlan returns the plan for grading the submissions that were found in folder. It prints what was
 // found, and any notes on the settings.
 func batchPlan(
-	c *console.Console, ctx *cli.Context, cfg config.Config, state *class.StoredState,
-	folder string, found class.Listing,
-) (class.Plan, error) {
+	c *console.Console, ctx *cli.Context, cfg config.Config, state *session.StoredState,
+	folder string, found collect.Listing,
+) (batch.Plan, error) {
 	state.AssignIDs(found.Submissions)
 	students, err := matchStudents(cfg, state, found)
 	if err != nil {
-		return class.Plan{}, usage.Wrap(err)
+		return batch.Plan{}, usage.Wrap(err)
 	}
 	shard, err := selectShard(c, ctx, cfg)
 	if err != nil {
-		return class.Plan{}, err
+		return batch.Plan{}, err
 	}
 	store := &config.CaseStore{Out: ctx.String("output")}
 	cfg.Suites.Store = store
 	settings, err := setup.ClassSettings(ctx.Context, cfg, found.Submissions)
 	if err != nil {
-		return class.Plan{}, err
+		return batch.Plan{}, err
 	}
 	grading, err := setup.NewGrader(ctx.Context, cfg, settings, setup.Request{Command: setup.Batch, Fresh: ctx.Bool("fresh")})
 	if err != nil {
-		return class.Plan{}, err
+		return batch.Plan{}, err
 	}
 	where := "--site"
 	if cfg.Origin("site") == config.FromFile {
@@ -173,16 +175,16 @@ func batchPlan(
 	}
 	site, err := cmdflag.SiteOf(where, cfg.Site)
 	if err != nil {
-		return class.Plan{}, err
+		return batch.Plan{}, err
 	}
 	stored, err := setup.SettingsToStore(cfg.Persistent(), persistentFlags(ctx, cfg, state))
 	if err != nil {
-		return class.Plan{}, err
+		return batch.Plan{}, err
 	}
 	cfg.Site = site // The next run gets the address in this form, and must not take that for a change.
 	stated, err := statedSettings(ctx, cfg, state)
 	if err != nil {
-		return class.Plan{}, err
+		return batch.Plan{}, err
 	}
 	notes := settingsNotes(ctx, cfg, state, stated)
 	display.Submissions(c.Stderr, folder, found)
@@ -190,7 +192,7 @@ func batchPlan(
 	fmt.Fprintf(c.Stderr, "exercise: %s\n%s\n", exercise, settings.PointsLine())
 	c.PrintNotes(slices.Concat(notes, state.Notes, store.Notes, settings.Notes, cfg.EditionNotes(),
 		cfg.HiddenAdvice()))
-	return class.Plan{
+	return batch.Plan{
 		Site: site, Title: cmp.Or(cfg.Title, defaultTitle(folder, found)), Date: time.Now().Format(time.DateOnly),
 		Folder: config.Absolute(found.Folder), Submissions: found.Submissions, Total: settings.Total,
 		Students: students.roster, Roster: students.unmatched, Mirror: found.Mirror,
@@ -205,7 +207,7 @@ func batchPlan(
 	}, nil
 }
 
-func defaultTitle(folder string, found class.Listing) string {
+func defaultTitle(folder string, found collect.Listing) string {
 	if found.Mirror != nil {
 		return found.Mirror.Title
 	}
@@ -215,17 +217,17 @@ func defaultTitle(folder string, found class.Listing) string {
 // findSubmissions finds the submissions in a folder or an archive. The argument except lists the
 // instructor's own files, which are skipped when a folder is searched. The caller must call the returned
 // function remove when the submissions are no longer needed.
-func findSubmissions(ctx *cli.Context, folder string, except []string) (found class.Listing, remove func(), err error) {
+func findSubmissions(ctx *cli.Context, folder string, except []string) (found collect.Listing, remove func(), err error) {
 	if osfile.IsFile(folder) {
-		return class.FindInArchive(folder)
+		return collect.FindInArchive(folder)
 	}
-	if found, err = class.Find(folder, except); err == nil {
+	if found, err = collect.Find(folder, except); err == nil {
 		err = found.CheckPlace(folder, ctx.String("output")) // the reports must not end up among the submissions
 	}
 	return found, found.Remove, err
 }
 
-func checkNotEmpty(folder string, found class.Listing) error {
+func checkNotEmpty(folder string, found collect.Listing) error {
 	switch {
 	case len(found.Submissions) > 0:
 		return nil
@@ -234,7 +236,7 @@ func checkNotEmpty(folder string, found class.Listing) error {
 		return usage.Errorf(text, found.Mirror.Title)
 	case len(found.TextSubmissions) > 0: // the students typed text into the platform instead of uploading files
 		// The message gives the first of these students as an example, under the label that the reports would use.
-		example := class.AddTextSubmissions(found.TextSubmissions[:1], nil, nil).Missing[0].Label()
+		example := collect.AddTextSubmissions(found.TextSubmissions[:1], nil, nil).Missing[0].Label()
 		return usage.Errorf("no student in %s handed in a file that can be graded (%s); let the assignment take file uploads", folder, textfmt.Visible(example))
 	default:
 		return usage.Errorf("there is no submission in %s; put each there as a file, a folder or an archive", folder)
@@ -248,7 +250,7 @@ func selectShard(c *console.Console, ctx *cli.Context, cfg config.Config) (manif
 		shard, err := manifest.ParseShard(text)
 		return shard, cmp.Or(usage.Wrap(err), checkShardsAgree(ctx, cfg, shard))
 	}
-	shard, variable, err := class.ShardOfTask(os.LookupEnv, ctx.String("output"))
+	shard, variable, err := batch.ShardOfTask(os.LookupEnv, ctx.String("output"))
 	if err != nil {
 		return shard, usage.Wrap(err)
 	}

@@ -13,9 +13,10 @@ import (
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/export"
 	"isrgrade/cmd/isrgrade/internal/setup"
-	"isrgrade/grader/class"
+	"isrgrade/grader/class/collect"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/report/pages"
+	"isrgrade/grader/class/session"
 	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/result"
 	"isrgrade/grader/submission"
@@ -24,11 +25,11 @@ import (
 	"isrgrade/internal/suggest"
 )
 
-// An output folder stores the settings and the roster of its last run, which class.StoredState
+// An output folder stores the settings and the roster of its last run, which session.StoredState
 // reads. This file combines them with the command line, so that a later run need not repeat them.
 
 // settingsNotes returns the notes that batch prints about its settings before it grades.
-func settingsNotes(ctx *cli.Context, cfg config.Config, state *class.StoredState, stated manifest.Stated) []string {
+func settingsNotes(ctx *cli.Context, cfg config.Config, state *session.StoredState, stated manifest.Stated) []string {
 	out := ctx.String("output")
 	notes := cfg.NewSeedNotes(out)
 	if kept := keptSettings(cfg, state, stated.Values); len(kept) > 0 && cfg.KeepsLastRun() {
@@ -58,7 +59,7 @@ func settingsNotes(ctx *cli.Context, cfg config.Config, state *class.StoredState
 // keptSettings lists the settings of cfg that neither its file nor a flag gives, and that differ from the defaults. In
 // a run that reuses the stored settings, these are the ones that it keeps from the last run. Each is listed by its
 // dotted key.
-func keptSettings(cfg config.Config, state *class.StoredState, values map[string]string) []string {
+func keptSettings(cfg config.Config, state *session.StoredState, values map[string]string) []string {
 	base, _ := config.Load("", "") // it cannot fail without a file
 	if file := cfg.AsWritten(); file != nil {
 		base = *file
@@ -88,7 +89,7 @@ func keptSettings(cfg config.Config, state *class.StoredState, values map[string
 
 // persistentFlags returns the names of the flags that the output folder's settings come from after this run. The name
 // "config" stands for a run that did without a settings file on purpose.
-func persistentFlags(ctx *cli.Context, cfg config.Config, state *class.StoredState) (flags []string) {
+func persistentFlags(ctx *cli.Context, cfg config.Config, state *session.StoredState) (flags []string) {
 	if cfg.KeepsLastRun() {
 		flags = setup.LastFlags(state)
 	}
@@ -105,7 +106,7 @@ func persistentFlags(ctx *cli.Context, cfg config.Config, state *class.StoredSta
 }
 
 // endedFlags returns the flags of earlier runs whose values this run replaces with those of a settings file.
-func endedFlags(cfg config.Config, state *class.StoredState, stated manifest.Stated) (ended []string) {
+func endedFlags(cfg config.Config, state *session.StoredState, stated manifest.Stated) (ended []string) {
 	hasEnded := func(path string) bool {
 		return cfg.Origin(path) != config.FromFlag && stated.Values[path] != stated.LastValues[path]
 	}
@@ -128,7 +129,7 @@ func saysNothingOnGrades(cfg config.Config) bool {
 // changesRuns reports whether programs run with other cases or limits than the output folder has stored. It builds the
 // suite of the last run anew, because the digests that another release has stored cannot be compared with today's.
 func changesRuns(
-	ctx *cli.Context, cfg config.Config, state *class.StoredState, submissions []class.Submission,
+	ctx *cli.Context, cfg config.Config, state *session.StoredState, submissions []collect.Submission,
 	now submission.Grader,
 ) bool {
 	last, err := setup.LastConfig(ctx.String("output"), state)
@@ -146,7 +147,7 @@ func changesRuns(
 }
 
 // feedbackPlatform returns the platform that --feedback names or, without that flag, that of the last run.
-func feedbackPlatform(ctx *cli.Context, state *class.StoredState, found class.Listing) pages.Platform {
+func feedbackPlatform(ctx *cli.Context, state *session.StoredState, found collect.Listing) pages.Platform {
 	if ctx.IsSet("feedback") {
 		return pages.Platform(strings.ToLower(ctx.String("feedback")))
 	}
@@ -155,7 +156,7 @@ func feedbackPlatform(ctx *cli.Context, state *class.StoredState, found class.Li
 
 // statedSettings returns the settings of this run and of the last one, and the keys that this run sets explicitly, with a
 // flag or in its settings file. Package class compares them, to warn of settings that this run has dropped by accident.
-func statedSettings(ctx *cli.Context, cfg config.Config, state *class.StoredState) (manifest.Stated, error) {
+func statedSettings(ctx *cli.Context, cfg config.Config, state *session.StoredState) (manifest.Stated, error) {
 	stated := manifest.Stated{Named: cfg.Explicit(), File: setup.LastFile(state)}
 	stated.KeepsLastRun = cfg.KeepsLastRun()
 	if file := cfg.AsWritten(); file != nil {
@@ -200,13 +201,13 @@ func otherEdition(cfg config.Config, last manifest.ConfigFile) string {
 
 // studentRecords holds the instructor's roster, matched with the submissions of a class.
 type studentRecords struct {
-	roster    *class.Roster        // nil without a roster
+	roster    *collect.Roster      // nil without a roster
 	unmatched *students.RosterGaps // students without a submission, and submissions without a student
 }
 
 // matchStudents matches the submissions with the roster. It reuses that of the last run, unless a
 // flag or a new settings file replaces it. The flag --roster "" discards that roster.
-func matchStudents(cfg config.Config, state *class.StoredState, found class.Listing) (s studentRecords, err error) {
+func matchStudents(cfg config.Config, state *session.StoredState, found collect.Listing) (s studentRecords, err error) {
 	if cfg.Origin("roster") == config.FromLastRun {
 		cfg.Roster = "" // selects the stored copy
 	}
@@ -237,6 +238,6 @@ func matchStudents(cfg config.Config, state *class.StoredState, found class.List
 		s.unmatched = state.RestoreNames(found.Submissions)
 	}
 	// Add the students who typed text into the learning platform instead of uploading files.
-	s.unmatched = class.AddTextSubmissions(found.TextSubmissions, s.roster, s.unmatched)
+	s.unmatched = collect.AddTextSubmissions(found.TextSubmissions, s.roster, s.unmatched)
 	return s, nil
 }

@@ -13,9 +13,11 @@ import (
 	"isrgrade/cmd/isrgrade/internal/moodlelogin"
 	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader/class"
+	"isrgrade/grader/class/batch"
+	"isrgrade/grader/class/collect"
 	"isrgrade/grader/class/platform/mirror"
 	"isrgrade/grader/class/platform/moodle"
+	"isrgrade/grader/class/session"
 	"isrgrade/internal/suggest"
 )
 
@@ -30,11 +32,11 @@ func mirrorFolder(ctx *cli.Context) (string, error) {
 	if ctx.String("output") == "" {
 		return "", usage.Errorf("no output folder given; add -o, as in: %s", suggest.Example("batch -o graded"))
 	}
-	return class.MirrorOf(ctx.String("output")), nil
+	return collect.MirrorOf(ctx.String("output")), nil
 }
 
 // updateMirror logs in, and downloads what is new. It first makes the checks that need no submissions.
-func updateMirror(c *console.Console, ctx *cli.Context, cfg config.Config, state *class.StoredState) error {
+func updateMirror(c *console.Console, ctx *cli.Context, cfg config.Config, state *session.StoredState) error {
 	out := ctx.String("output")
 	address, _ := moodle.ParseAddress(cfg.Moodle) // an error is for the login to report
 	if err := state.CheckMoodle(address.String()); err != nil && address.Site != "" {
@@ -50,7 +52,7 @@ func updateMirror(c *console.Console, ctx *cli.Context, cfg config.Config, state
 	if !shard.IsWhole() {
 		const text = "all shards must grade the same submissions, so give them a folder; batch without shards " +
 			"downloads the class into %s, also if --only lets it grade just one student"
-		return usage.Errorf(text, class.MirrorOf("OUT"))
+		return usage.Errorf(text, collect.MirrorOf("OUT"))
 	}
 	session, err := moodlelogin.Open(ctx.Context, c, moodlelogin.TargetOf(cfg))
 	if err != nil {
@@ -60,7 +62,7 @@ func updateMirror(c *console.Console, ctx *cli.Context, cfg config.Config, state
 	progress := display.NewBatchProgress(c.Stderr)
 	defer progress.Finish()
 	from := mirror.Source{Client: session.Client, Address: session.Address, Progress: progress.Downloaded}
-	err = moodlelogin.Explain(exit.ClassError(class.UpdateMirror(ctx.Context, out, from)))
+	err = moodlelogin.Explain(exit.ClassError(batch.UpdateMirror(ctx.Context, out, from)))
 	if errors.As(err, new(moodle.Error)) && !errors.As(err, new(usage.Error)) {
 		return fmt.Errorf("%w; no result has changed, and the same command goes on from here", err)
 	}
@@ -68,7 +70,7 @@ func updateMirror(c *console.Console, ctx *cli.Context, cfg config.Config, state
 }
 
 // mirrorStudents returns the students as Moodle lists them, which takes the place of any other roster.
-func mirrorStudents(cfg config.Config, state *class.StoredState, found class.Listing) (s studentRecords, err error) {
+func mirrorStudents(cfg config.Config, state *session.StoredState, found collect.Listing) (s studentRecords, err error) {
 	if cfg.Roster != "" {
 		state.Notes = append(state.Notes, "the students come from Moodle, so the roster "+cfg.Roster+" is not read")
 	}

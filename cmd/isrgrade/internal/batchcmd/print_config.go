@@ -7,12 +7,12 @@ import (
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/export"
-	"isrgrade/grader/class"
+	"isrgrade/grader/class/session"
 	"isrgrade/grader/class/store/folder"
 	"isrgrade/internal/osfile"
 )
 
-func printConfig(c *console.Console, cfg config.Config, state *class.StoredState, out string) error {
+func printConfig(c *console.Console, cfg config.Config, state *session.StoredState, out string) error {
 	if out != "" && state.Settings() == nil {
 		c.PrintNotes([]string{out + " has no stored settings, so these are the ones of a first run, " +
 			"apart from any seed that it would draw"})

@@ -11,7 +11,9 @@ import (
 	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader/class"
+	"isrgrade/grader/class/batch"
+	"isrgrade/grader/class/grades"
+	"isrgrade/grader/class/session"
 )
 
 // runOrRemember grades the class. If the command is refused, the output folder remembers the work that it was given.
@@ -31,10 +33,10 @@ func runOrRemember(c *console.Console, ctx *cli.Context) error {
 	defer c.DelayExit()() // an archive is unpacked into a temporary folder
 	out := ctx.String("output")
 	own := []string{ctx.String("roster"), ctx.String("config"), ctx.String("cases")}
-	if cfg, err := setup.LastConfig(out, class.LoadState(out)); err == nil {
+	if cfg, err := setup.LastConfig(out, session.LoadState(out)); err == nil {
 		own = append(own, cfg.Files()...)
 	}
-	done, err := class.RememberRefusal(out, class.Refusal{Folder: folder, Except: own, Err: refusal}, config.FindTrack)
+	done, err := grades.RememberRefusal(out, grades.Refusal{Folder: folder, Except: own, IsOtherExercise: batch.IsOtherExercise(refusal)}, config.FindTrack)
 	if err != nil {
 		c.PrintNotes([]string{"the output folder may not remember the new work in " + folder + ": " + err.Error()})
 	}
@@ -46,5 +48,5 @@ func undoMistakenRun(ctx *cli.Context) error {
 	if ctx.Bool("print-config") {
 		return nil
 	}
-	return exit.ClassError(class.UndoMistakenRun(ctx.String("output")))
+	return exit.ClassError(batch.UndoMistakenRun(ctx.String("output")))
 }

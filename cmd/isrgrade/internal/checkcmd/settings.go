@@ -14,7 +14,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader/class"
+	"isrgrade/grader/class/collect"
 	"isrgrade/grader/report"
 	"isrgrade/grader/submission"
 	"isrgrade/runner/toolchain"
@@ -138,13 +138,13 @@ func (s *checkSettings) chooseClassCases(ctx *cli.Context) (settings config.Sett
 	if ctx.Bool("exam") {
 		return settings, usage.Errorf("--exam is not part of a class's score; give either --exam or --config")
 	}
-	var submissions []class.Submission
+	var submissions []collect.Submission
 	if s.program.Path != "" {
 		if _, err := os.Stat(s.program.Path); err != nil { // a mistyped path is a usage error, not a score of zero
 			return settings, usage.Errorf("read the submission: %w", err)
 		}
 		path := config.Absolute(s.program.Path)
-		submissions = []class.Submission{{Files: []class.File{{Path: path, As: filepath.Base(path)}}}}
+		submissions = []collect.Submission{{Files: []collect.File{{Path: path, As: filepath.Base(path)}}}}
 	}
 	if settings, err = setup.ClassSettings(ctx.Context, s.config, submissions); err != nil {
 		return settings, err

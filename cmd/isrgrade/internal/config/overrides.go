@@ -9,10 +9,10 @@ import (
 	"strings"
 
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader/class"
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/session"
 	"isrgrade/grader/result"
 	"isrgrade/internal/suggest"
 	"isrgrade/internal/yamlfile"
@@ -46,7 +46,7 @@ func (c Config) CheckOverrides(out string) (notes []string, err error) {
 	if err != nil || len(written) == 0 {
 		return nil, err
 	}
-	store, known, err := class.ReadDecisions(out)
+	store, known, err := session.ReadDecisions(out)
 	if err != nil {
 		return nil, err
 	}

@@ -18,7 +18,8 @@ import (
 	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader/class"
+	"isrgrade/grader/class/decide"
+	"isrgrade/grader/class/session"
 	"isrgrade/grader/result"
 	"isrgrade/internal/suggest"
 )
@@ -73,7 +74,7 @@ func run(c *console.Console, ctx *cli.Context) error {
 			return err
 		}
 	}
-	effects, done, err := class.RecordDecision(out, request, config.FindTrack)
+	effects, done, err := decide.Record(out, request, config.FindTrack)
 	if err != nil {
 		return exit.ClassError(err)
 	}
@@ -83,7 +84,7 @@ func run(c *console.Console, ctx *cli.Context) error {
 // showDecisions prints the history of the named students or, if there are none, the decisions of the whole class.
 func showDecisions(c *console.Console, out string, names []string) error {
 	book, err := setup.ReadGrades(out)
-	if errors.As(err, new(*class.ReportsError)) {
+	if errors.As(err, new(*session.ReportsError)) {
 		return err
 	}
 	if errors.Is(err, fs.ErrNotExist) || err == nil && book.Folder() == "" {
@@ -108,8 +109,8 @@ func showDecisions(c *console.Console, out string, names []string) error {
 }
 
 // decideRequest returns the decision that the flags describe.
-func decideRequest(ctx *cli.Context, ids []string) (request class.Request, err error) {
-	request = class.Request{IDs: ids, Undo: ctx.Bool("undo"), Bonus: ctx.Bool("bonus")}
+func decideRequest(ctx *cli.Context, ids []string) (request decide.Request, err error) {
+	request = decide.Request{IDs: ids, Undo: ctx.Bool("undo"), Bonus: ctx.Bool("bonus")}
 	wanted := &request.Adjustment
 	wanted.Reviewed = ctx.Bool("accept")
 	wanted.Program = ctx.String("program")
@@ -141,7 +142,7 @@ func decideRequest(ctx *cli.Context, ids []string) (request class.Request, err e
 }
 
 // pointsFlag returns the number of a flag, or nil, and notes in the request whether it is a percentage.
-func pointsFlag(ctx *cli.Context, name string, request *class.Request) (*result.Points, error) {
+func pointsFlag(ctx *cli.Context, name string, request *decide.Request) (*result.Points, error) {
 	if !ctx.IsSet(name) {
 		return nil, nil
 	}

@@ -10,9 +10,10 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/class"
+	"isrgrade/grader/class/collect"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/report/pages"
+	"isrgrade/grader/class/session"
 	"isrgrade/grader/class/store/folder"
 	"isrgrade/grader/result"
 	"isrgrade/internal/suggest"
@@ -21,7 +22,7 @@ import (
 )
 
 // Submissions writes how many submissions were found in the folder of a class, and what was skipped.
-func Submissions(w io.Writer, folder string, found class.Listing) {
+func Submissions(w io.Writer, folder string, found collect.Listing) {
 	for _, output := range found.Outputs { // Outputs are output folders of "isrgrade batch" among the submissions
 		fmt.Fprintf(w, "skipped %s: it is the output of an earlier run\n", textfmt.Visible(output))
 	}
@@ -39,7 +40,7 @@ func Submissions(w io.Writer, folder string, found class.Listing) {
 	}
 	fmt.Fprintf(w, "%s in %s (%s)",
 		textfmt.Plural(len(found.Submissions), "submission", "submissions"), textfmt.Visible(found.Folder), found.Layout)
-	if found.Layout == class.PlainLayout {
+	if found.Layout == collect.PlainLayout {
 		fmt.Fprint(w, ": not a platform's download, so each file or folder is one submission")
 	}
 	fmt.Fprintln(w)
@@ -61,7 +62,7 @@ func verdicts() []result.Verdict {
 const topMistakes = 5
 
 // BatchSummary writes a summary of a graded class, whose reports are in outDir.
-func BatchSummary(w io.Writer, outDir string, r class.Report) {
+func BatchSummary(w io.Writer, outDir string, r session.Report) {
 	writeChanges(w, r.Changes)
 	writeKept(w, r)
 	writeMerge(w, r)
@@ -141,7 +142,7 @@ func writeChangedPages(w io.Writer, outDir string, count int) {
 
 // writeMerge writes the outcome of "isrgrade merge". It lists the decisions that the merge has changed, and the results and
 // settings that it has kept because the other folders had older ones.
-func writeMerge(w io.Writer, result class.Report) {
+func writeMerge(w io.Writer, result session.Report) {
 	if len(result.TakenByMerge) > 0 {
 		fmt.Fprintln(w, "changed by the merge")
 	}
@@ -160,7 +161,7 @@ func writeMerge(w io.Writer, result class.Report) {
 }
 
 // writeKept writes how many results were reused although a different build of isrgrade produced them.
-func writeKept(w io.Writer, result class.Report) {
+func writeKept(w io.Writer, result session.Report) {
 	if result.Kept == 0 {
 		return
 	}
@@ -213,15 +214,15 @@ func writeUnfinished(w io.Writer, counts map[string]int) {
 }
 
 // writeChanges lists the grades that changed and counts those that did not.
-func writeChanges(w io.Writer, changes []class.Change) {
+func writeChanges(w io.Writer, changes []session.Change) {
 	if len(changes) == 0 {
 		return
 	}
 	heading := "points recalculated without running any program"
-	if slices.ContainsFunc(changes, func(change class.Change) bool { return !change.OnlyWeights }) {
+	if slices.ContainsFunc(changes, func(change session.Change) bool { return !change.OnlyWeights }) {
 		heading = "graded again"
 	}
-	if !slices.ContainsFunc(changes, class.Change.Moved) {
+	if !slices.ContainsFunc(changes, session.Change.Moved) {
 		count := textfmt.Plural(len(changes), "submission", "submissions")
 		fmt.Fprintf(w, "%s: %s kept the score and the verdict\n", heading, count)
 		return
@@ -253,7 +254,7 @@ func scoreText(score result.Points, isMissing bool) string {
 	return score.String()
 }
 
-func changeNotes(change class.Change) string {
+func changeNotes(change session.Change) string {
 	var notes []string
 	if change.OldVerdict != change.NewVerdict {
 		notes = append(notes, fmt.Sprintf("%s -> %s", change.OldVerdict, change.NewVerdict))

@@ -4,25 +4,25 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/class"
 	"isrgrade/grader/class/report/pages"
+	"isrgrade/grader/class/session"
 	"isrgrade/grader/result"
 )
 
 // If only the weights changed, no program was run again, and the heading must say so.
 func TestChangedWeightsAreNotReportedAsARegrade(t *testing.T) {
-	change := func(why ...string) class.Change {
-		return class.Change{ID: "ada", Before: 100, After: 200, OldVerdict: result.WrongAnswer, NewVerdict: result.WrongAnswer, Why: why,
+	change := func(why ...string) session.Change {
+		return session.Change{ID: "ada", Before: 100, After: 200, OldVerdict: result.WrongAnswer, NewVerdict: result.WrongAnswer, Why: why,
 			OnlyWeights: len(why) == 1 && why[0] == "weights"}
 	}
 	for _, test := range []struct {
 		reason  string
-		changes []class.Change
+		changes []session.Change
 		first   string
 	}{
-		{"weights alone", []class.Change{change("weights"), change("weights")}, "points recalculated without running any program, old -> new score"},
-		{"another program", []class.Change{change("weights"), change("program", "weights")}, "graded again, old -> new score"},
-		{"asked for", []class.Change{change()}, "graded again, old -> new score"},
+		{"weights alone", []session.Change{change("weights"), change("weights")}, "points recalculated without running any program, old -> new score"},
+		{"another program", []session.Change{change("weights"), change("program", "weights")}, "graded again, old -> new score"},
+		{"asked for", []session.Change{change()}, "graded again, old -> new score"},
 	} {
 		var out strings.Builder
 		writeChanges(&out, test.changes)
@@ -42,7 +42,7 @@ func TestOneHiddenCaseIsSingular(t *testing.T) {
 
 func TestUnfinishedProgramsHaveAListOfTheirOwn(t *testing.T) {
 	var out strings.Builder
-	BatchSummary(&out, "graded", class.Report{Summary: pages.Summary{
+	BatchSummary(&out, "graded", session.Report{Summary: pages.Summary{
 		Count:      4,
 		Mistakes:   []pages.MistakeCount{{Title: "a debug print", Certain: 1}},
 		Unfinished: map[string]int{"stage 3 is missing": 2, "stage 2 is missing": 1},

@@ -6,9 +6,11 @@ import (
 	"io"
 	"strings"
 
-	"isrgrade/grader/class"
+	"isrgrade/grader/class/decide"
+	"isrgrade/grader/class/grades"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/session"
 	"isrgrade/grader/result"
 	"isrgrade/internal/textfmt"
 )
@@ -46,7 +48,7 @@ func writeEntries(w io.Writer, concern attention.Concern, out string) {
 
 // Decisions lists the instructor's decisions in an output folder, followed by the entries of the list "Needs your attention"
 // that are still open.
-func Decisions(w io.Writer, book class.Grades) {
+func Decisions(w io.Writer, book grades.Grades) {
 	decisions := book.Decisions()
 	fmt.Fprintln(w, textfmt.Plural(len(decisions), "decision", "decisions"))
 	for _, person := range decisions {
@@ -62,7 +64,7 @@ func Decisions(w io.Writer, book class.Grades) {
 }
 
 // History writes the decisions about one student. The argument lines describes the decisions that were made, the earliest
-// first, and student.Note describes the one that is in effect now, as [class.Grades.History] returns them.
+// first, and student.Note describes the one that is in effect now, as [grades.Grades.History] returns them.
 func History(w io.Writer, student students.Person, lines []string) {
 	now := cmp.Or(student.Note, "no decision")
 	student.Note = ""
@@ -74,7 +76,7 @@ func History(w io.Writer, student students.Person, lines []string) {
 
 // Effects writes what "isrgrade decide" has done: for each student, the old and the new score, with remarks on the
 // decision. The argument note is the one that the command has given, or "".
-func Effects(w io.Writer, outDir, note string, all []class.Effect, done class.Report) {
+func Effects(w io.Writer, outDir, note string, all []decide.Effect, done session.Report) {
 	for _, effect := range all {
 		notes := []string{cmp.Or(effect.Does, "undone")}
 		if effect.IsGroup {

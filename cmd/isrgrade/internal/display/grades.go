@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/class"
+	"isrgrade/grader/class/grades"
 	"isrgrade/grader/class/platform/planreport"
 	"isrgrade/grader/class/platform/sheetroute"
 	"isrgrade/grader/class/report/attention"
@@ -16,7 +16,7 @@ import (
 )
 
 // GradeChanges lists the cells of a grade sheet that change, and what needs attention.
-func GradeChanges(out io.Writer, filled sheetroute.Result, book class.Grades, command GradesCommand) {
+func GradeChanges(out io.Writer, filled sheetroute.Result, book grades.Grades, command GradesCommand) {
 	fmt.Fprintf(out, "column %s: %s, %s already\n", textfmt.Visible(filled.Column),
 		textfmt.Plural(len(filled.Changes), "cell changes", "cells change"),
 		textfmt.Plural(filled.Same, "has its points", "have their points"))
@@ -57,7 +57,7 @@ func GradeChanges(out io.Writer, filled sheetroute.Result, book class.Grades, co
 	writeOpenEntries(out, book)
 }
 
-func sheetList(out io.Writer, sheet sheetroute.Result, book class.Grades, command GradesCommand) differenceList {
+func sheetList(out io.Writer, sheet sheetroute.Result, book grades.Grades, command GradesCommand) differenceList {
 	return differenceList{
 		out: out, report: sheet.Report, book: book, command: command, isSheet: true, isMoodle: sheet.IsMoodle,
 	}
@@ -65,7 +65,7 @@ func sheetList(out io.Writer, sheet sheetroute.Result, book class.Grades, comman
 
 // writeOpenEntries lists the students for whom fill has no grade or no cell, and counts the other entries. It lists
 // them all if there is no output folder in which decide could do so.
-func writeOpenEntries(out io.Writer, book class.Grades) {
+func writeOpenEntries(out io.Writer, book grades.Grades) {
 	if others := len(book.InOtherShards()); others > 0 {
 		fmt.Fprintf(out, "note: the other shards have %s; to include them, run merge and give its output folder\n",
 			textfmt.Plural(others, "submission", "submissions"))
@@ -95,7 +95,7 @@ func writeWithoutRow(out io.Writer, all []planreport.Difference) {
 }
 
 // Verification writes how a sheet compares with the results in book, and reports whether every row agrees.
-func Verification(out io.Writer, verified sheetroute.Result, book class.Grades, command GradesCommand) (agrees bool) {
+func Verification(out io.Writer, verified sheetroute.Result, book grades.Grades, command GradesCommand) (agrees bool) {
 	differences, withoutRow := splitByRow(verified.Differences)
 	students := textfmt.Plural(verified.Count, "student", "students")
 	switch {
@@ -133,7 +133,7 @@ func Verification(out io.Writer, verified sheetroute.Result, book class.Grades, 
 }
 
 // writeMoodleNotes says what Moodle does with an upload, where the worksheet does not show it.
-func writeMoodleNotes(out io.Writer, filled sheetroute.Result, book class.Grades) {
+func writeMoodleNotes(out io.Writer, filled sheetroute.Result, book grades.Grades) {
 	if len(filled.Reopened) > 0 {
 		fmt.Fprintln(out, "Moodle has reopened these submissions since their scores were written, and shows the grades only in its gradebook; check them there:")
 		for _, d := range filled.Reopened {

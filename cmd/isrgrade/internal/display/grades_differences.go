@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/class"
+	"isrgrade/grader/class/grades"
 	"isrgrade/grader/class/platform/planreport"
 	"isrgrade/grader/class/report/attention"
 	"isrgrade/grader/result"
@@ -33,7 +33,7 @@ type GradesCommand func(step Step, flags ...string) string
 type differenceList struct {
 	out               io.Writer
 	report            planreport.Report
-	book              class.Grades
+	book              grades.Grades
 	command           GradesCommand
 	isSheet, isMoodle bool
 }
@@ -159,7 +159,7 @@ func (l differenceList) warnOfTwoDeductions(d planreport.Difference) {
 	l.line("    to remove your deduction: %s", howToRemoveDeduction(l.book, d.ID))
 }
 
-func howToRemoveDeduction(book class.Grades, id string) string {
+func howToRemoveDeduction(book grades.Grades, id string) string {
 	return attention.DecideCommand(book.Folder(), "--deduct 0", id)
 }
 

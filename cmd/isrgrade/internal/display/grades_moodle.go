@@ -4,7 +4,7 @@ import (
 	"io"
 	"slices"
 
-	"isrgrade/grader/class"
+	"isrgrade/grader/class/grades"
 	"isrgrade/grader/class/platform/gradeplan"
 	"isrgrade/grader/class/platform/moodleroute"
 	"isrgrade/grader/class/platform/planreport"
@@ -13,12 +13,12 @@ import (
 
 // This file has what "grades send" and "grades verify" print about Moodle's web service.
 
-func moodleList(out io.Writer, r moodleroute.Result, book class.Grades, command GradesCommand) differenceList {
+func moodleList(out io.Writer, r moodleroute.Result, book grades.Grades, command GradesCommand) differenceList {
 	return differenceList{out: out, report: r.Report, book: book, command: command, isMoodle: true}
 }
 
 // MoodleChanges lists what "grades send" is about to write, and what it leaves.
-func MoodleChanges(out io.Writer, r moodleroute.Result, book class.Grades, command GradesCommand) {
+func MoodleChanges(out io.Writer, r moodleroute.Result, book grades.Grades, command GradesCommand) {
 	l := moodleList(out, r, book, command)
 	var changes, pagesAlone []string
 	for _, w := range r.Writes {
@@ -76,7 +76,7 @@ func describeWrite(w moodleroute.Write, item int) string {
 
 // MoodleVerification writes how Moodle compares with the results. It does not repeat what [MoodleChanges] has written
 // about listed, which is the zero value if that was not called.
-func MoodleVerification(out io.Writer, r, listed moodleroute.Result, book class.Grades, command GradesCommand) {
+func MoodleVerification(out io.Writer, r, listed moodleroute.Result, book grades.Grades, command GradesCommand) {
 	l := moodleList(out, r, book, command)
 	differences, unmatched := splitByRow(r.Differences)
 	students := textfmt.Plural(r.Count, "student", "students")

@@ -5,7 +5,8 @@ import (
 	"fmt"
 	"io"
 
-	"isrgrade/grader/class"
+	"isrgrade/grader/class/batch"
+	"isrgrade/grader/class/grades"
 	"isrgrade/grader/class/report/pages"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/suggest"
@@ -19,7 +20,7 @@ const NewDownload = "NEW_DOWNLOAD"
 // if only a part of the class was graded, or if the layout of the download is neither that of Canvas nor that of
 // Moodle. The argument roster names the worksheet to fill in, or is "" if a new download is needed.
 // After a run on Moodle's web service, it suggests "grades send" instead.
-func NextStep(w io.Writer, plan class.Plan, layout, roster string, summary pages.Summary) {
+func NextStep(w io.Writer, plan batch.Plan, layout, roster string, summary pages.Summary) {
 	if plan.Shard.Count > 1 || len(plan.Only) > 0 || layout != "Canvas" && layout != "Moodle" {
 		return
 	}
@@ -32,7 +33,7 @@ func NextStep(w io.Writer, plan class.Plan, layout, roster string, summary pages
 		fmt.Fprintln(w, NextDownload)
 		return
 	}
-	next := class.PlanFill(plan.Out, roster, summary.MaxScore)
+	next := grades.PlanFill(plan.Out, roster, summary.MaxScore)
 	if layout == "Moodle" && !plan.Students.IsWorksheet() {
 		fmt.Fprintln(w, "Only Moodle's grading worksheet shows who is late; batch reads it if you give it as --roster.")
 	}

@@ -9,7 +9,7 @@ import (
 
 	"github.com/schollz/progressbar/v3"
 
-	"isrgrade/grader/class"
+	"isrgrade/grader/class/batch"
 	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/store/journal"
@@ -34,9 +34,9 @@ func NewBatchProgress(out io.Writer) *BatchProgress {
 	return &BatchProgress{out: out}
 }
 
-// Callbacks returns the functions through which class.Run reports progress.
-func (p *BatchProgress) Callbacks() class.Watch {
-	return class.Watch{
+// Callbacks returns the functions through which batch.Run reports progress.
+func (p *BatchProgress) Callbacks() batch.Watch {
+	return batch.Watch{
 		Gone: p.printRemoved, Doubted: p.printDamagedLines, ToolChanged: p.printToolChange,
 		Begin: p.start, Graded: p.advance, Slow: p.noteSlow,
 	}

@@ -5,9 +5,9 @@ import (
 	"testing"
 
 	"isrgrade/cases/gen"
-	"isrgrade/grader/class"
 	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/report/pages"
+	"isrgrade/grader/class/session"
 	"isrgrade/grader/result"
 )
 
@@ -27,7 +27,7 @@ func TestOnlyALargeClassLogsItsProgress(t *testing.T) {
 
 func TestARegradeWithoutAChangeTakesOneLine(t *testing.T) {
 	var out strings.Builder
-	writeChanges(&out, []class.Change{{ID: "ada", Before: 100, After: 100}})
+	writeChanges(&out, []session.Change{{ID: "ada", Before: 100, After: 100}})
 	if want := "graded again: 1 submission kept the score and the verdict\n"; out.String() != want {
 		t.Errorf("got %q, want %q", out.String(), want)
 	}
@@ -36,7 +36,7 @@ func TestARegradeWithoutAChangeTakesOneLine(t *testing.T) {
 func TestASummaryNamesEveryDialectButTheHandouts(t *testing.T) {
 	for dialect, want := range map[string]bool{"handout": false, "course": true} {
 		var out strings.Builder
-		BatchSummary(&out, "graded", class.Report{Summary: pages.Summary{Dialect: dialect}})
+		BatchSummary(&out, "graded", session.Report{Summary: pages.Summary{Dialect: dialect}})
 		if strings.Contains(out.String(), "dialect") != want {
 			t.Errorf("the summary for the dialect %s is %q", dialect, out.String())
 		}
@@ -57,7 +57,7 @@ func TestOnlyPairsThatACaseCouldDistinguishAreNamed(t *testing.T) {
 func TestAStudentWithPointsButNoFilesIsNotCountedAsASubmission(t *testing.T) {
 	var out strings.Builder
 	verdicts := map[result.Verdict]int{result.Accepted: 2, result.NoSubmission: 1}
-	BatchSummary(&out, "graded", class.Report{Summary: pages.Summary{Count: 3, Verdicts: verdicts}})
+	BatchSummary(&out, "graded", session.Report{Summary: pages.Summary{Count: 3, Verdicts: verdicts}})
 	if want := "2 submissions\n       2 accepted\n       1 no submission\n"; !strings.HasPrefix(out.String(), want) {
 		t.Errorf("the summary is %q, and should begin with %q", out.String(), want)
 	}

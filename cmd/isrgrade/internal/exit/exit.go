@@ -8,9 +8,10 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader/class"
+	"isrgrade/grader/class/batch"
 	"isrgrade/grader/class/record/refusal"
 	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/session"
 	"isrgrade/grader/class/store/folder"
 	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/result"
@@ -53,7 +54,7 @@ func Message(ctx context.Context, err error) string {
 	if usageErr, ok := errors.AsType[*toolchain.UsageError](err); ok {
 		return usageErr.Error() // this error already names the program
 	}
-	if is[*class.InterruptedError](err) {
+	if is[*batch.InterruptedError](err) {
 		return err.Error() // this error explains how to continue
 	}
 	if ctx.Err() != nil && errors.Is(err, context.Canceled) {
@@ -78,13 +79,13 @@ func isUsage(err error) bool {
 func ClassError(err error) error {
 	unknown, isUnknown := errors.AsType[*students.UnknownIDError](err)
 	switch {
-	case is[*class.InterruptedError](err):
+	case is[*batch.InterruptedError](err):
 		return fmt.Errorf("%w; nothing is lost; run the same command to continue", err)
 	case isUnknown && len(unknown.Near) == 0: // the error has no suggestion of its own, so add the most similar known id
 		return usage.Errorf("%w%s", err, usage.DidYouMean(textfmt.Visible(reference.Nearest(unknown.ID, unknown.Known))))
 	case isUnknown, is[*refusal.Error](err), is[*folder.BusyError](err),
 		is[*folder.OutputError](err), is[*manifest.OtherTrackError](err),
-		is[*folder.NewerError](err), is[*class.OtherExerciseError](err):
+		is[*folder.NewerError](err), is[*batch.OtherExerciseError](err):
 		return usage.Wrap(err)
 	default:
 		return err
@@ -93,7 +94,7 @@ func ClassError(err error) error {
 
 // ClassVerdict returns the error that determines the exit status after grading a class. A failure of the
 // grader takes precedence over failed submissions.
-func ClassVerdict(done class.Report) error {
+func ClassVerdict(done session.Report) error {
 	summary, advice := done.Summary, "run the same command to retry"
 	if done.FailedIn != nil {
 		advice = "remove the cause, repeat the batch that wrote " + textfmt.JoinAnd(done.FailedIn) + ", and merge again"

@@ -19,9 +19,9 @@ import (
 	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader/class"
 	"isrgrade/grader/class/platform/planreport"
 	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/session"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/textfmt"
 )
@@ -173,7 +173,7 @@ func (j *job) writeFilled() error {
 // would take its grades for somebody else's.
 func (j *job) record() error {
 	err := j.book.RememberFilled(j.download, j.filled, config.FindTrack)
-	if err != nil && !errors.As(err, new(*class.ReportsError)) {
+	if err != nil && !errors.As(err, new(*session.ReportsError)) {
 		const text = "nothing is written, because the output folder cannot record the grades: %w"
 		return exit.ClassError(fmt.Errorf(text, err))
 	}

@@ -8,7 +8,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/cmd/isrgrade/internal/setup"
-	"isrgrade/grader/class"
+	"isrgrade/grader/class/grades"
 )
 
 // New returns the command.
@@ -119,7 +119,7 @@ func sheetFlags() []cli.Flag {
 func inTurn(run func(*console.Console, *cli.Context) error) func(*console.Console, *cli.Context) error {
 	return func(c *console.Console, ctx *cli.Context) error {
 		results := ctx.String("results")
-		unlock, err := class.LockGrades(results)
+		unlock, err := grades.Lock(results)
 		if err != nil {
 			return exit.ClassError(err)
 		}

@@ -10,9 +10,11 @@ import (
 	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader/class"
+	"isrgrade/grader/class/collect"
+	"isrgrade/grader/class/grades"
 	"isrgrade/grader/class/platform/gradeplan"
 	"isrgrade/grader/class/platform/sheetroute"
+	"isrgrade/grader/class/session"
 	"isrgrade/internal/inputfile"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/suggest"
@@ -24,7 +26,7 @@ type job struct {
 	c   *console.Console
 	ctx *cli.Context
 
-	book     class.Grades
+	book     grades.Grades
 	sheet    string // the file that --sheet names, or else the remembered one
 	download []byte // its content
 	filled   sheetroute.Result
@@ -77,9 +79,9 @@ func (j *job) askFor(what, results string) error {
 	return usage.Errorf("give %s, as in: %s", textfmt.Visible(what), textfmt.Visible(example))
 }
 
-func readResults(path string) (class.Grades, error) {
+func readResults(path string) (grades.Grades, error) {
 	book, err := setup.ReadGrades(path)
-	if errors.As(err, new(*class.ReportsError)) {
+	if errors.As(err, new(*session.ReportsError)) {
 		return book, err
 	}
 	if err != nil {
@@ -94,7 +96,7 @@ func (j *job) readSheet() (sheet *sheetroute.Sheet, err error) {
 			return nil, err
 		}
 	}
-	if j.download, err = inputfile.Read(j.sheet, class.MaxSheetSize); err != nil {
+	if j.download, err = inputfile.Read(j.sheet, collect.MaxSheetSize); err != nil {
 		return nil, usage.Errorf("--sheet: %w", err)
 	}
 	sheet, err = sheetroute.Read(j.sheet, j.download)
@@ -147,7 +149,7 @@ func (j *job) findNewWork() error {
 	defer j.c.DelayExit()() // an archive is unpacked into a temporary folder
 	own := []string{j.sheet}
 	// The folders of old releases have no settings, and neither has a results file that was copied elsewhere.
-	if cfg, err := setup.LastConfig(j.book.Folder(), class.LoadState(j.book.Folder())); err == nil {
+	if cfg, err := setup.LastConfig(j.book.Folder(), session.LoadState(j.book.Folder())); err == nil {
 		own = append(own, cfg.Files()...)
 	}
 	if err := j.book.FindUngraded(own); err != nil && (j.ctx.Command.Name == "verify" || j.ctx.Bool("zero-missing")) {
@@ -159,7 +161,7 @@ func (j *job) findNewWork() error {
 // noteStored takes the error from recording the sheet in the output folder, and prints it as a note. It does not fail
 // the command, because what the command prints is still correct.
 func (j *job) noteStored(err error) {
-	if err != nil && !errors.As(err, new(*class.ReportsError)) {
+	if err != nil && !errors.As(err, new(*session.ReportsError)) {
 		const text = "note: %s; so the output folder does not remember this sheet\n"
 		fmt.Fprintf(j.c.Stderr, text, textfmt.Visible(err.Error()))
 		return

@@ -15,7 +15,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/cmd/isrgrade/internal/moodlelogin"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader/class"
+	"isrgrade/grader/class/grades"
 	"isrgrade/grader/class/platform/gradeplan"
 	"isrgrade/grader/class/platform/moodleroute"
 	"isrgrade/internal/suggest"
@@ -27,7 +27,7 @@ type moodleJob struct {
 	c   *console.Console
 	ctx *cli.Context
 
-	book    class.Grades
+	book    grades.Grades
 	moodle  *moodleroute.Book
 	choices gradeplan.Choices
 }
@@ -61,7 +61,7 @@ func send(c *console.Console, ctx *cli.Context) error {
 	return j.verify(planned)
 }
 
-func verifyMoodle(c *console.Console, ctx *cli.Context, book class.Grades) error {
+func verifyMoodle(c *console.Console, ctx *cli.Context, book grades.Grades) error {
 	if ctx.IsSet("column") {
 		return usage.Errorf("--column is for a sheet; give that as --sheet, or omit --column to read Moodle")
 	}
@@ -73,7 +73,7 @@ func verifyMoodle(c *console.Console, ctx *cli.Context, book class.Grades) error
 }
 
 // newMoodleJob logs in, and reads the grades.
-func newMoodleJob(c *console.Console, ctx *cli.Context, book class.Grades) (*moodleJob, error) {
+func newMoodleJob(c *console.Console, ctx *cli.Context, book grades.Grades) (*moodleJob, error) {
 	if book.MoodleAddress() == "" {
 		const text = "the results in %s do not come from Moodle's web service. For a sheet, use grades fill. " +
 			"For Moodle, run %s, and then batch without a folder of submissions"

@@ -16,7 +16,8 @@ import (
 	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader/class"
+	"isrgrade/grader/class/merge"
+	"isrgrade/grader/class/session"
 	"isrgrade/grader/result"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/suggest"
@@ -58,7 +59,7 @@ func run(c *console.Console, ctx *cli.Context) error {
 		return err
 	}
 	defer c.DelayExit()() // Ctrl-C waits for this function to return
-	result, err := class.Merge(ctx.Args().Slice(), ctx.String("output"), show, config.FindTrack)
+	result, err := merge.Run(ctx.Args().Slice(), ctx.String("output"), show, config.FindTrack)
 	if err != nil {
 		return exit.ClassError(err)
 	}
@@ -66,7 +67,7 @@ func run(c *console.Console, ctx *cli.Context) error {
 	return cmp.Or(err, exit.ClassVerdict(result))
 }
 
-// checkOutput refuses a folder that would lose a file, and one from which a result took its cases. class.Merge itself
+// checkOutput refuses a folder that would lose a file, and one from which a result took its cases. merge.Run itself
 // refuses to write into one of the results, or among the submissions.
 func checkOutput(out string, results []string) error {
 	isOut := func(input string) bool { return osfile.SameFile(input, out) }
@@ -83,7 +84,7 @@ func batchInputs(path string) []string {
 	if osfile.IsFile(path) {
 		path = filepath.Dir(path)
 	}
-	cfg, err := setup.LastConfig(path, class.LoadState(path))
+	cfg, err := setup.LastConfig(path, session.LoadState(path))
 	if err != nil { // An old folder has no settings, and merging does not need them.
 		return nil
 	}

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader/class"
+	"isrgrade/grader/class/collect"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/textfmt"
 )
@@ -17,7 +17,7 @@ func (in Inputs) CheckFolder(out string) error {
 	if slices.ContainsFunc(in, func(input string) bool { return osfile.SameFile(input, out) }) {
 		return refusal(out, "an input of this command") // the reports would be read as cases
 	}
-	files, isOutput := class.OutputFiles(out)
+	files, isOutput := collect.OutputFiles(out)
 	for _, name := range files {
 		if info, err := os.Lstat(name); !isOutput && err == nil && (info.Size() > 0 || info.IsDir()) {
 			return usage.Errorf("%s is not an output folder of isrgrade, and would lose %s; give a new folder",
@@ -32,7 +32,7 @@ func OutputFolderOf(name string) string {
 	path := osfile.RealPath(name)
 	for _, up := range []string{"..", "../.."} {
 		out := filepath.Join(path, up)
-		if files, isOutput := class.OutputFiles(out); isOutput && slices.Contains(files, path) {
+		if files, isOutput := collect.OutputFiles(out); isOutput && slices.Contains(files, path) {
 			return out
 		}
 	}

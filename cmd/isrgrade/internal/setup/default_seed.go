@@ -4,7 +4,7 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cmd/isrgrade/internal/config"
-	"isrgrade/grader/class"
+	"isrgrade/grader/class/session"
 	"isrgrade/internal/osfile"
 )
 
@@ -27,7 +27,7 @@ func ChooseSeed(outputs []Output, track string) (seed *uint64, source string) {
 
 // HasDefaultSeed reports whether the settings of an output folder's last run have the hidden variations of a seed that
 // came from no settings file.
-func HasDefaultSeed(state *class.StoredState, last config.Config) bool {
+func HasDefaultSeed(state *session.StoredState, last config.Config) bool {
 	// A release that stored no flags may not have stored which file it read.
 	hidden := last.Suites.Hidden
 	return hidden.Vary && hidden.Seed != nil && state.ConfigFile().Path == "" && LastFlags(state) != nil

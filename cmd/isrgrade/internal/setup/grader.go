@@ -10,7 +10,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader"
-	"isrgrade/grader/class"
+	"isrgrade/grader/class/collect"
 	"isrgrade/grader/submission"
 	"isrgrade/reference"
 	"isrgrade/runner"
@@ -19,9 +19,9 @@ import (
 
 // ClassSettings returns the settings and the suite for other people's submissions. The commands "batch", "autograde"
 // and "check --config" all call it, so that they give the same score. The submissions only choose the default dialect.
-func ClassSettings(ctx context.Context, cfg config.Config, submissions []class.Submission) (config.Settings, error) {
+func ClassSettings(ctx context.Context, cfg config.Config, submissions []collect.Submission) (config.Settings, error) {
 	cfg.DefaultDialect = reference.Handout
-	if cfg.Dialect == "" && class.MostlyCourse(submissions) {
+	if cfg.Dialect == "" && collect.MostlyCourse(submissions) {
 		cfg.DefaultDialect = dialect.Course
 	}
 	return cfg.Settings(ctx)

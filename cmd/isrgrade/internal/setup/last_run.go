@@ -10,7 +10,8 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader/class"
+	"isrgrade/grader/class/grades"
+	"isrgrade/grader/class/session"
 	"isrgrade/internal/lists"
 	"isrgrade/internal/osfile"
 )
@@ -27,7 +28,7 @@ type storedSettings struct {
 }
 
 // LastConfig returns the configuration of the last run in the output folder out.
-func LastConfig(out string, state *class.StoredState) (config.Config, error) {
+func LastConfig(out string, state *session.StoredState) (config.Config, error) {
 	var stored storedSettings
 	if err := json.Unmarshal(state.Settings(), &stored); err != nil {
 		const text = "the settings stored in %s are damaged (%v); give --config, or a new output folder"
@@ -41,14 +42,14 @@ func LastConfig(out string, state *class.StoredState) (config.Config, error) {
 
 // LastFlags returns the names of the flags that the settings of the last run came from. It returns nil only if
 // that run has not stored them.
-func LastFlags(state *class.StoredState) []string {
+func LastFlags(state *session.StoredState) []string {
 	var stored storedSettings
 	_ = json.Unmarshal(state.Settings(), &stored) // A folder without settings has no flags.
 	return stored.Flags
 }
 
 // readLastRun returns what the output folder out remembers, for a command with the given file and flags.
-func readLastRun(out string, state *class.StoredState, in config.Inputs) (config.LastRun, error) {
+func readLastRun(out string, state *session.StoredState, in config.Inputs) (config.LastRun, error) {
 	last := config.LastRun{Title: state.Title(), Roster: state.RosterFile()}
 	if state.Settings() == nil {
 		return last, nil
@@ -78,7 +79,7 @@ func readLastRun(out string, state *class.StoredState, in config.Inputs) (config
 }
 
 // IsFileOf reports whether an output folder was made with a settings file, which may have been edited since.
-func IsFileOf(state *class.StoredState, file *config.Config) bool {
+func IsFileOf(state *session.StoredState, file *config.Config) bool {
 	return osfile.SameFile(state.ConfigFile().Path, file.File().Path)
 }
 
@@ -94,15 +95,15 @@ func SettingsToStore(cfg config.Config, flags []string) ([]byte, error) {
 // ReadGrades reads the results from path, which is an output folder or the results.json in it. It first rewrites the
 // reports if a decide command was interrupted there. It also checks whether the settings file has changed since the last
 // run.
-func ReadGrades(path string) (class.Grades, error) {
+func ReadGrades(path string) (grades.Grades, error) {
 	out := path
 	if osfile.IsFile(path) {
 		out = filepath.Dir(path)
 	}
-	if err := class.Recover(out, config.FindTrack); err != nil {
-		return class.Grades{}, err
+	if err := session.Recover(out, config.FindTrack); err != nil {
+		return grades.Grades{}, err
 	}
-	book, err := class.ReadGrades(path)
+	book, err := grades.Read(path)
 	book.RecheckConfig(config.Recheck)
 	return book, err
 }

@@ -4,7 +4,7 @@ import (
 	"path/filepath"
 
 	"isrgrade/cmd/isrgrade/internal/config"
-	"isrgrade/grader/class"
+	"isrgrade/grader/class/session"
 	"isrgrade/grader/class/store/manifest"
 	"isrgrade/internal/osfile"
 )
@@ -13,14 +13,14 @@ import (
 // batch grades with the files that fill has compared.
 
 // LastFile returns the settings file of the last run, or its copy, as [config.Recheck] does.
-func LastFile(state *class.StoredState) manifest.ConfigFile {
+func LastFile(state *session.StoredState) manifest.ConfigFile {
 	read := state.ConfigFile()
 	read.Path = state.Relocate(read.Path)
 	return config.Recheck(read)
 }
 
 // followAssignment returns the stored settings of the output folder out with the present paths of their files.
-func followAssignment(out string, state *class.StoredState, settings config.Config) config.Config {
+func followAssignment(out string, state *session.StoredState, settings config.Config) config.Config {
 	settings.Relocate(state.Relocate)
 	read := LastFile(state)
 	if !read.IsGone {
@@ -36,7 +36,7 @@ func followAssignment(out string, state *class.StoredState, settings config.Conf
 }
 
 // MovedKeys returns the keys for which cfg has the stored setting, but with the present path of its file.
-func MovedKeys(out string, state *class.StoredState, stored, cfg config.Config) (moved []string) {
+func MovedKeys(out string, state *session.StoredState, stored, cfg config.Config) (moved []string) {
 	followed := followAssignment(out, state, stored)
 	for _, key := range config.Keys() {
 		path, isPath := followed.Field(key).(*string)

@@ -5,7 +5,7 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/export"
-	"isrgrade/grader/class"
+	"isrgrade/grader/class/session"
 )
 
 // An Output is an output folder or an export in the current folder, with the settings that it has stored.
@@ -24,7 +24,7 @@ func Outputs() []Output {
 	entries, _ := os.ReadDir(".")
 	for _, entry := range entries {
 		name := entry.Name()
-		state := class.LoadState(name)
+		state := session.LoadState(name)
 		if last, err := LastConfig(name, state); err == nil {
 			folders = append(folders, Output{Name: name, Settings: last, hasDefaultSeed: HasDefaultSeed(state, last)})
 		} else if output, found := readExport(name); found {

@@ -15,7 +15,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/grader"
-	"isrgrade/grader/class"
+	"isrgrade/grader/class/session"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/suggest"
 )
@@ -57,7 +57,7 @@ type Sources struct {
 	// [config.PublicFileFor] finds for it. If Near is in a course folder, that also sets the default dialect.
 	Near string
 	// State is set by batch. It holds the settings of the last run in the output folder.
-	State *class.StoredState
+	State *session.StoredState
 	// Exported is set by the exports; see [config.Inputs].
 	Exported *config.Config
 }
@@ -138,7 +138,7 @@ func readFoundFile(ctx *cli.Context, from Sources, track string) (config.Config,
 
 // howToRestore tells an instructor how to get back the missing file that --config names. A new file from init would
 // have another seed, and so other hidden cases.
-func howToRestore(file, out string, state *class.StoredState) string {
+func howToRestore(file, out string, state *session.StoredState) string {
 	if state == nil || state.Settings() == nil {
 		return "if the file is lost, an output folder that was graded with it has its settings: " +
 			suggest.Example("batch --print-config -o FOLDER > %s", file)

@@ -5,8 +5,8 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader/class"
 	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/session"
 	"isrgrade/grader/class/store/manifest"
 	"isrgrade/internal/textfmt"
 )
@@ -59,7 +59,7 @@ type edits struct {
 }
 
 func findEdits(out string) (edits, error) {
-	state := class.LoadState(out)
+	state := session.LoadState(out)
 	stored, err := LastConfig(out, state)
 	if err != nil { // The first releases stored no settings.
 		return edits{isOld: true}, nil

@@ -1,0 +1,2 @@
+// Package merge joins shards or copies of an output folder, as "isrgrade merge" does. Begin with [Run].
+package merge

@@ -1,0 +1,33 @@
+package session
+
+import (
+	"isrgrade/grader/class/collect"
+	"isrgrade/grader/class/platform/mirror"
+	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/report/pages"
+	"isrgrade/grader/class/store/manifest"
+	"isrgrade/grader/report"
+	"isrgrade/grader/result"
+	"isrgrade/grader/submission"
+)
+
+// Scope says which class and which output folder a session is about.
+type Scope struct {
+	Out         string               // the output folder
+	Folder      string               // the folder that holds the submissions
+	Submissions []collect.Submission // all submissions of the class, including those of other shards
+	Students    *collect.Roster      // the roster, which is stored in the output folder; nil for none
+	Roster      *students.RosterGaps // where the roster and the submissions disagree; nil without a roster
+	Mirror      *mirror.Index        // see [collect.Listing.Mirror]
+	Shard       manifest.Shard       // the part of the class that this machine grades
+	Only        []string             // the submissions to grade, by id or unique name; empty means all
+
+	Track        string            // the id of the exercise
+	Tracks       report.Tracks     // for drawing traces on the pages
+	Total        result.Total      // the assignment's points
+	Grading      submission.Grader // empty unless the session grades
+	SettingsKept bool              // the stored settings apply, because the user gave none
+	Feedback     pages.Platform    // the platform for which the feedback archive is written; "" for none
+
+	InOtherSections []string // the ids of the submissions that Moodle hides from the teacher; see unselected.go
+}

@@ -1,0 +1,213 @@
+package session
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"fmt"
+	"io/fs"
+	"path/filepath"
+	"slices"
+
+	"isrgrade/grader/class/collect"
+	"isrgrade/grader/class/platform/mirror"
+	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/report/pages"
+	"isrgrade/grader/class/store/folder"
+	"isrgrade/grader/class/store/manifest"
+	"isrgrade/grader/result"
+	"isrgrade/internal/osfile"
+)
+
+// StoredState holds the settings that an output folder stores from its last run, so that the user need not
+// give them again: how to grade, the title and the roster.
+type StoredState struct {
+	Notes []string // messages for the user about reused settings
+
+	out        string            // the output folder
+	Previous   manifest.Manifest // describes the last run
+	RosterCopy folder.Roster
+	rosterErr  error // why the stored roster cannot be read
+}
+
+// LoadState reads the settings stored in the output folder out, which need not exist.
+func LoadState(out string) *StoredState {
+	m := &StoredState{out: out}
+	if out == "" {
+		return m
+	}
+	var err error
+	if m.Previous, err = folder.Folder(out).Manifest(); err != nil {
+		return m // if the folder is unusable, Run reports that later
+	}
+	m.RosterCopy, m.rosterErr = folder.Folder(out).Roster()
+	m.RosterCopy.File = m.Relocate(m.RosterCopy.File)
+	return m
+}
+
+// Relocate is [manifest.Manifest.Relocate] for a path that the last run has stored.
+func (m *StoredState) Relocate(path string) string { return m.Previous.Relocate(path, m.out) }
+
+// CheckRelease returns a *NewerError if the output folder was written by a newer release, and otherwise nil.
+func (m *StoredState) CheckRelease() error {
+	if m.out == "" {
+		return nil
+	}
+	return folder.Folder(m.out).CheckSchema()
+}
+
+func (m *StoredState) note(format string, args ...any) {
+	m.Notes = append(m.Notes, fmt.Sprintf(format, args...))
+}
+
+// Title returns the title of the last run, or "" if that run had the default title, which is the name
+// of the class's folder.
+func (m *StoredState) Title() string {
+	if m.Previous.Title == filepath.Base(m.Previous.Folder) {
+		return ""
+	}
+	return m.Previous.Title
+}
+
+// RosterFile returns the file that the stored roster was read from, or "". A mirror's is no file of the user.
+func (m *StoredState) RosterFile() string {
+	if filepath.Base(m.RosterCopy.File) == mirror.RosterFile {
+		return ""
+	}
+	return m.RosterCopy.File
+}
+
+// Roster reads the roster in file. It falls back on the stored copy if file is "", or if the copy was
+// made from file and file no longer exists. It returns nil if file is "" and there is no stored copy.
+func (m *StoredState) Roster(file string) (*collect.Roster, error) {
+	if file != "" {
+		roster, err := collect.ReadRoster(file)
+		if !errors.Is(err, fs.ErrNotExist) || osfile.AbsPath(file) != m.RosterCopy.File {
+			return roster, err
+		}
+	}
+	if m.rosterErr != nil {
+		return nil, fmt.Errorf("%w; give --roster again", m.rosterErr)
+	}
+	if m.RosterCopy.File == "" {
+		return nil, nil
+	}
+	m.note("using the copy of the roster %s in %s", filepath.Base(m.RosterCopy.File), m.out)
+	if now, err := folder.ReadRegularFile(m.RosterCopy.File); err == nil && !bytes.Equal(now, m.RosterCopy.Content) {
+		m.note("%s has changed since; give it with --roster to use it", m.RosterCopy.File)
+	}
+	return collect.ParseRoster(m.RosterCopy.File, m.RosterCopy.Content)
+}
+
+// StoredRoster returns the copy of the roster, or nil if there is none that can be read.
+func (m *StoredState) StoredRoster() *collect.Roster {
+	roster, _ := m.Roster("")
+	if roster != nil {
+		roster.Listed().FindIDColumn(m.Previous.Submissions)
+	}
+	return roster
+}
+
+// IfNewerRoster returns the path of a sheet if it is another download of the stored roster, and otherwise "". Under
+// another name, that must be a worksheet with all of the roster's students, since a section's would drop the others.
+func (m *StoredState) IfNewerRoster(sheet string) string {
+	now, err := collect.ReadRoster(sheet)
+	if err != nil || m.RosterCopy.File == "" || bytes.Equal(now.Stored().Content, m.RosterCopy.Content) {
+		return ""
+	}
+	if osfile.SameFile(sheet, m.RosterCopy.File) {
+		return sheet
+	}
+	stored := m.StoredRoster()
+	if !stored.IsWorksheet() || !now.IsWorksheet() {
+		return ""
+	}
+	hasRow := map[string]bool{}
+	for _, student := range now.Listed().List().Students {
+		hasRow[student.ParticipantNumber()] = true
+	}
+	for _, student := range stored.Listed().List().Students {
+		if !hasRow[student.ParticipantNumber()] {
+			return ""
+		}
+	}
+	return sheet
+}
+
+// RestoreNames takes the place of [Roster.Join] for an output folder written by an older release. Such a
+// folder has no copy of the roster, only the names that the roster gave to each submission. RestoreNames
+// copies those names into the given submissions. Like Join, it returns the students and submissions that do
+// not pair up, or nil if the last run had no roster.
+func (m *StoredState) RestoreNames(submissions []collect.Submission) *students.RosterGaps {
+	if m.Previous.Roster == nil {
+		return nil
+	}
+	gaps, byID := *m.Previous.Roster, map[string]*collect.Submission{}
+	for i := range submissions {
+		byID[submissions[i].ID] = &submissions[i]
+	}
+	for _, stored := range m.Previous.Submissions {
+		if submission := byID[stored.ID]; submission != nil {
+			submission.Aliases = append(submission.Aliases, submission.Name)
+			submission.Name = stored.Name
+			submission.Keys = stored.Keys // Keys are the student's ids in the roster
+			submission.Members = stored.Members
+			if submission.Program == stored.Program { // the same upload as in the last run
+				submission.Late = cmp.Or(submission.Late, stored.Late)
+			}
+		}
+	}
+	// Unknown lists submissions that are not in the roster, and Missing students without a submission.
+	gaps.Unknown = slices.DeleteFunc(slices.Clone(gaps.Unknown), func(person students.Person) bool { return byID[person.ID] == nil })
+	gaps.Missing = slices.DeleteFunc(slices.Clone(gaps.Missing), func(person students.Person) bool {
+		if submission := byID[person.ID]; submission != nil {
+			submission.Name = cmp.Or(submission.Name, person.Name)
+			return true
+		}
+		// Students who only typed text are dropped, because AddTextSubmissions adds them again.
+		return person.Note == students.TextAlone
+	})
+	return &gaps
+}
+
+// HasRun reports whether a run has stored its state in the output folder.
+func (m *StoredState) HasRun() bool { return m.Previous.Schema != "" }
+
+// Settings returns the encoded grading options of the last run. Folders of releases up to 1.2.0 have none.
+func (m *StoredState) Settings() []byte { return m.Previous.Settings }
+
+// ConfigFile returns the last configuration file that a run was given.
+func (m *StoredState) ConfigFile() manifest.ConfigFile { return m.Previous.Config }
+
+// Show returns how much the last run's reports revealed of hidden cases, or "".
+func (m *StoredState) Show() result.Show { return m.Previous.Show }
+
+// Site returns the web site that the last run's pages linked to.
+func (m *StoredState) Site() string { return m.Previous.Site }
+
+// Feedback returns the platform for which the last run wrote FeedbackFile. It returns "" if that run wrote none, or if the
+// file cannot be written for the given submissions, because their file names lack that platform's ids.
+func (m *StoredState) Feedback(submissions []collect.Submission) pages.Platform {
+	platform := pages.RememberedFeedback(m.out, m.Previous)
+	if pages.CheckFeedback(platform, collect.ToStored(submissions), "") != nil {
+		return ""
+	}
+	return platform
+}
+
+// JoinRoster is like [Roster.Join], and adds a note on which columns were read if the roster lacks names or ids. It
+// returns an *inputfile.Error if the roster has no column of ids, or is new and has no header row.
+func (m *StoredState) JoinRoster(r *collect.Roster, submissions []collect.Submission) (*students.RosterGaps, error) {
+	gaps := r.Join(submissions)
+	if err := r.List.CheckHeader(collect.ToStored(submissions)); err != nil {
+		if !bytes.Equal(r.Source.Content, m.RosterCopy.Content) {
+			return gaps, err
+		}
+		m.note("%v; then give it with --roster", err) // An earlier run has accepted it.
+	}
+	note, err := r.List.CheckColumns(len(submissions), gaps)
+	if note != "" {
+		m.note("%s", note)
+	}
+	return gaps, err
+}

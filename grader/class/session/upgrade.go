@@ -1,0 +1,65 @@
+package session
+
+import (
+	"bytes"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"isrgrade/grader/class/collect"
+	"isrgrade/grader/class/record/assessment"
+	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/store/folder"
+	"isrgrade/grader/class/store/journal"
+	"isrgrade/grader/class/store/manifest"
+)
+
+// This file has the rules of early releases that need the cases, the reports or the submitted files. Package folder
+// has all others.
+
+// Upgrader returns what package folder needs to open a folder of an early release for this plan.
+func (p Scope) Upgrader() folder.Upgrader {
+	upgrader := folder.Upgrader{Unreported: unreportedIDs, Facts: reportedFacts}
+	if suite := p.Grading.Suite; suite != nil {
+		upgrader.Cases = journal.Cases{
+			FirstRelease: suite.FirstReleaseDigest(),
+			Suite:        SuiteDigest(p.Grading),
+			Weights:      suite.WeightsDigest(),
+		}
+	}
+	return upgrader
+}
+
+// ReadState loads an output folder for a caller that changes nothing, and needs no results from the journal.
+func ReadState(out string) (folder.State, error) {
+	return folder.Folder(out).Load(nil, Scope{}.Upgrader())
+}
+
+// ReadDecisions returns the decisions that an output folder has stored, and the students whom it knows.
+func ReadDecisions(out string) (decision.Store, students.Directory, error) {
+	state, err := ReadState(out)
+	missing := LoadState(out).StoredRoster().MissingSubmissions(state.Run.Roster)
+	return state.Store, students.NewDirectory(state.Run.Known(state.Store, collect.ToStored(missing))), err
+}
+
+func unreportedIDs(out folder.Folder, run manifest.Manifest) (ids []string) {
+	// Without the file, nobody is known to be missing.
+	text, err := os.ReadFile(filepath.Join(string(out), folder.JSONFile))
+	if err != nil {
+		return nil
+	}
+	reported, _, err := assessment.ReadClass(bytes.NewReader(text))
+	for _, student := range run.Submissions {
+		isReported := slices.ContainsFunc(reported, func(a assessment.Assessment) bool { return a.ID == student.ID })
+		if err == nil && !isReported && run.Shard.Has(student.ID) {
+			ids = append(ids, student.ID)
+		}
+	}
+	return ids
+}
+
+func reportedFacts(out folder.Folder, state folder.State) (decision.Store, error) {
+	last := Stored(Scope{Out: string(out)}, state.Run, state.Journal, state.Store)
+	return last.FactsAfter(state.Run, last.Submissions)
+}
