@@ -81,7 +81,7 @@ func TestAnExtensionJustBeforeAZeroStopsIt(t *testing.T) {
 }
 
 func TestAGradeThatReopensBetweenTwoReadsIsLeft(t *testing.T) {
-	c, ada, _ := newGradedClass(t, fakemoodle.Settings{Attempts: 3})
+	c, ada, _ := newGradedClass(t, fakemoodle.Settings{Attempts: 3, Workflow: true})
 	c.site.After(once(fakemoodle.Upload, func() fakemoodle.Action {
 		c.site.Before(once("mod_assign_get_grades", func() fakemoodle.Action {
 			c.site.TypeGrade(ada, "55")
@@ -90,7 +90,7 @@ func TestAGradeThatReopensBetweenTwoReadsIsLeft(t *testing.T) {
 		return fakemoodle.Proceed
 	}))
 	c.send(false)
-	c.want(ada, "55/55 1 []")
+	c.want(ada, "55/ 1 []")
 }
 
 func TestADueDateThatCannotBeReadGivesNoZero(t *testing.T) {

@@ -23,6 +23,24 @@ func (s *Site) AddFeedbackFile(id int, path, content string) {
 	})
 }
 
+// RemoveFeedbackFile lets the colleague delete a file from a student's feedback.
+func (s *Site) RemoveFeedbackFile(id int, path string) {
+	s.editForm(id, func(f *form) {
+		f.files = maps.Clone(f.files)
+		delete(f.files, path)
+	})
+}
+
+// Rate lets the colleague rate a student's outcome.
+func (s *Site) Rate(id, rating int) {
+	s.editForm(id, func(f *form) { f.rating = rating })
+}
+
+// Annotate lets the colleague annotate a student's submission as a PDF file.
+func (s *Site) Annotate(id int, text string) {
+	s.editForm(id, func(f *form) { f.annotations = text })
+}
+
 func (s *Site) editForm(id int, edit func(*form)) {
 	defer s.lock()()
 	st := s.mustFind(id)

@@ -23,11 +23,16 @@ var (
 	errParameter    = &failure{`core\exception\invalid_parameter_exception`, "invalidparameter", "Invalid parameter."}
 	errNoView       = &failure{`core\exception\required_capability_exception`, "nopermission", "No permission."}
 	errNoGradebook  = &failure{plainException, "nopermissiontoviewgrades", "Cannot view grades."}
+	errUnconfirmed  = &failure{plainException, "usernotconfirmed", "Could not confirm the user."}
+	errType         = &failure{"TypeError", "", "Cannot access offset of type %s on string"}
 	errNoRights     = &failure{`core\exception\required_capability_exception`, "nopermissions", "No permission."}
 )
 
 // ofFunction returns the failure as a function of the web service reports it.
 func (f *failure) ofFunction() object {
+	if f.code == "" {
+		return object{"exception": f.class, "message": f.message}
+	}
 	return object{"exception": f.class, "errorcode": f.code, "message": f.message}
 }
 

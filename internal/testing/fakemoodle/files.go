@@ -25,6 +25,7 @@ const (
 	downloadPath   = "/webservice/pluginfile.php/"
 	submissionArea = "assignsubmission_file/submission_files"
 	feedbackArea   = "assignfeedback_file/feedback_files"
+	annotatedArea  = "assignfeedback_editpdf/download"
 )
 
 // areaPath returns the path below which the files of a submission or a grade are served.
@@ -33,14 +34,14 @@ func areaPath(area string, id int) string {
 }
 
 // describeFiles returns the "fileareas" of a plugin.
-func (s *Site) describeFiles(area string, id int, files Files, modified time.Time) []object {
+func (s *Site) describeFiles(area string, id int, files Files, modified func(name string) time.Time) []object {
 	var described []object
 	for _, name := range slices.Sorted(maps.Keys(files)) {
 		folder, base := path.Split(name)
 		address := url.URL{Path: areaPath(area, id) + name}
 		described = append(described, object{
 			"filename": base, "filepath": "/" + folder, "filesize": len(files[name]),
-			"fileurl": s.URL + address.EscapedPath(), "timemodified": unix(modified),
+			"fileurl": s.URL + address.EscapedPath(), "timemodified": unix(modified(name)),
 			"mimetype": "text/plain", "isexternalfile": false, "icon": "f/sourcecode",
 		})
 	}
@@ -136,4 +137,22 @@ func (s *Site) addToDraft(draft int, folder string, file *multipart.FileHeader) 
 		"itemid": draft, "filesize": file.Size,
 	})
 	return result
+}
+
+// deleteDraftFile deletes the first of the given files. The draft area stays.
+func (s *Site) deleteDraftFile(args arguments) (any, *failure) {
+	draft, folders := s.drafts[args.int("draftitemid")], []string{}
+	name := strings.TrimPrefix(args["files[0][filepath]"], "/") + args["files[0][filename]"]
+	if _, exists := draft[name]; exists {
+		delete(draft, name)
+		folders = append(folders, args["files[0][filepath]"])
+	}
+	return object{"parentpaths": folders, "warnings": []object{}}, nil
+}
+
+// DraftAreas returns the number of draft areas that were uploaded to. From 50 on, Moodle refuses the teacher's uploads
+// in the browser for a while.
+func (s *Site) DraftAreas() int {
+	defer s.lock()()
+	return len(s.drafts)
 }

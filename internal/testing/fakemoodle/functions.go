@@ -38,6 +38,10 @@ func functions() map[string]function {
 	return map[string]function{
 		"core_webservice_get_site_info":          {"", "serviceshortnames", (*Site).siteInfo},
 		"core_course_get_course_module":          {"cmid", "", (*Site).courseModule},
+		"core_course_get_courses_by_field":       {"", "field value", (*Site).courses},
+		"core_enrol_get_enrolled_users":          {"courseid", "options", (*Site).enrolledUsers},
+		"core_files_delete_draft_files":          {"draftitemid files", "", (*Site).deleteDraftFile},
+		"core_grades_get_gradable_users":         {"courseid", "groupid onlyactive", (*Site).gradableUsers},
 		"core_group_get_activity_allowed_groups": {"cmid", "userid", (*Site).allowedGroups},
 		"core_group_get_activity_groupmode":      {"cmid", "", (*Site).groupMode},
 		"gradereport_user_get_grade_items":       {"courseid", "userid groupid", (*Site).gradeItems},
@@ -68,6 +72,10 @@ func (s *Site) serveFunction(w http.ResponseWriter, r *http.Request) {
 	}
 	if failed := s.checkToken(r.Form.Get("wstoken")); failed != nil {
 		writeJSON(w, functionJSON, failed.ofFunction())
+		return
+	}
+	if limit := s.settings.MaxCalls; limit > 0 && r.Form.Has(fmt.Sprintf("requests[%d][function]", limit)) {
+		w.WriteHeader(http.StatusGatewayTimeout)
 		return
 	}
 	args := arguments{}
@@ -125,11 +133,13 @@ func (f function) accepts(args arguments) bool {
 // callSeveral makes the calls of one request, and stops at the first that fails.
 func (s *Site) callSeveral(args arguments) (any, *failure) {
 	var responses []object
+	defer func() { s.givesRawText = false }()
 	for i := 0; ; i++ {
 		name, given := args[fmt.Sprintf("requests[%d][function]", i)]
 		if !given {
 			break
 		}
+		s.givesRawText = args.int(fmt.Sprintf("requests[%d][settingraw]", i)) == 1
 		reply, failed := s.call(name, decodeArguments(args[fmt.Sprintf("requests[%d][arguments]", i)]))
 		if failed != nil {
 			responses = append(responses, object{"error": true, "exception": encode(failed.ofCall())})
@@ -156,6 +166,10 @@ func (a arguments) add(key string, value any) {
 	case []any:
 		for i, element := range value {
 			a.add(fmt.Sprintf("%s[%d]", key, i), element)
+		}
+	case object:
+		for name, field := range value {
+			a.add(key+"["+name+"]", field)
 		}
 	case bool:
 		a[key] = strconv.Itoa(bit(value))

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"math"
+	"regexp"
 	"strconv"
 	"time"
 )
@@ -19,22 +20,25 @@ type grade struct {
 	id, grader        int
 	isEmptied         bool // somebody has removed the grade, which Moodle stores as null and not as -1
 	created, modified time.Time
+	uploaded          map[string]time.Time // of each file
 }
 
 // feedback is what the grading form shows and saves.
 type feedback struct {
-	points  string
-	comment string
-	files   Files
+	points      string
+	comment     string
+	files       Files
+	annotations string // those in the submission's PDF file
 }
 
-func (f feedback) hasText() bool { return f.comment != "" || len(f.files) > 0 }
+func (f feedback) hasText() bool { return f.comment != "" || len(f.files) > 0 || f.annotations != "" }
 
 // A form is a submitted grading form.
 type form struct {
 	feedback
 	grader, attempt int
 	workflow        string
+	rating          int
 	applyToAll      bool
 	addAttempt      bool
 	notify          bool
@@ -45,7 +49,8 @@ func (s *Site) openForm(st *student, attempt, grader int) form {
 	if attempt < 0 {
 		attempt = s.newest(s.ownerOf(st)).attempt
 	}
-	return form{
+	f := form{
+		rating:     st.rating,
 		feedback:   s.gradeOf(st, attempt).feedback,
 		grader:     grader,
 		attempt:    attempt,
@@ -53,7 +58,17 @@ func (s *Site) openForm(st *student, attempt, grader int) form {
 		applyToAll: true,
 		notify:     !s.settings.NoNotifications && !s.settings.Workflow,
 	}
+	if f.comment == "" && s.settings.InlineComments {
+		f.comment = s.attempt(s.ownerOf(st), attempt).text
+	}
+	f.comment = cleaned(f.comment)
+	return f
 }
+
+var unsafeTags = regexp.MustCompile(`</?(details|iframe)[^>]*>`)
+
+// cleaned returns HTML as Moodle's cleaner leaves it.
+func cleaned(html string) string { return unsafeTags.ReplaceAllString(html, "") }
 
 // gradeOf returns the grade of a student's attempt, and creates an empty one if necessary.
 func (s *Site) gradeOf(st *student, attempt int) *grade {
@@ -95,14 +110,15 @@ func (s *Site) applyForm(st *student, f form) bool {
 	g := s.gradeOf(st, f.attempt)
 	hadGrade, isFrozen := g.points != "", s.isFrozen(st)
 	if !st.locked && !st.overridden {
-		st.workflow = f.workflow
+		st.workflow, st.rating = f.workflow, f.rating
 	}
 	if !isFrozen {
 		g.isEmptied = f.points == "" && (hadGrade || g.isEmptied)
 		g.points = f.points
 	}
-	edited := g.comment != f.comment || !maps.Equal(g.files, f.files)
-	g.comment, g.files = f.comment, maps.Clone(f.files)
+	edited := g.comment != f.comment || g.annotations != f.annotations || !maps.Equal(g.files, f.files)
+	g.comment, g.annotations = f.comment, f.annotations
+	s.saveFiles(g, f.files)
 	if f.notify && !s.awaitsRelease(st) {
 		st.notifications++
 	}
@@ -111,6 +127,24 @@ func (s *Site) applyForm(st *student, f form) bool {
 	}
 	g.grader, g.modified = f.grader, s.timeAfter(g.modified)
 	return true
+}
+
+// saveFiles replaces the feedback files, unless they are the same. It then drops those above the course's limit.
+func (s *Site) saveFiles(g *grade, files Files) {
+	if maps.Equal(g.files, files) {
+		return
+	}
+	saved, uploaded := Files{}, map[string]time.Time{}
+	for name, content := range files {
+		if limit := s.settings.MaxBytes; limit > 0 && len(content) > limit {
+			continue
+		}
+		saved[name], uploaded[name] = content, g.uploaded[name]
+		if old, exists := g.files[name]; !exists || old != content {
+			uploaded[name] = s.timeAfter(g.modified)
+		}
+	}
+	g.files, g.uploaded = saved, uploaded
 }
 
 // isFrozen reports whether a student's grade cannot be changed.
@@ -139,9 +173,12 @@ func (s *Site) updateGradebook(st *student, g *grade) {
 	if s.awaitsRelease(st) {
 		st.gradebook = ""
 	}
+	if st.gradebook != "" {
+		st.gradebook = decimal(number(g.points) * s.settings.Factor)
+	}
 	handedIn := s.attempt(s.ownerOf(st), g.attempt).modified
 	if st.gradebook != "" && s.lateness(st, handedIn) > 0 {
-		st.gradebook = decimal(max(0, number(g.points)-s.settings.Max*s.settings.LatePenalty/100))
+		st.gradebook = decimal(max(0, number(st.gradebook)-s.settings.Max*s.settings.LatePenalty/100))
 	}
 }
 

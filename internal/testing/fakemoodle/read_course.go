@@ -17,7 +17,7 @@ func (s *Site) siteInfo(arguments) (any, *failure) {
 		available = append(available, object{"name": name, "version": "2025100610"})
 	}
 	return object{
-		"sitename": siteName, "siteurl": s.URL, "release": "5.1.10 (Build: 20261207)", "version": "2025100610",
+		"sitename": siteName, "siteurl": s.URL, "release": s.settings.Release, "version": "2025100610",
 		"userid": TeacherID, "username": Username, "firstname": "Tess", "lastname": "Example",
 		"fullname": "Tess Example", "lang": "en", "userissiteadmin": false, "functions": available,
 		"downloadfiles": 1, "uploadfiles": 1, "usermaxuploadfilesize": maxFileSize,
@@ -42,13 +42,18 @@ func (s *Site) courseModule(arguments) (any, *failure) {
 	if s.settings.Rubric {
 		grading["method"] = "rubric"
 	}
-	if !s.settings.NoRights {
+	if !s.settings.NoRights && !s.settings.NonEditing {
 		maps.Copy(module, object{
 			"visible": 1, "idnumber": "", "grade": s.gradeType(), "gradepass": fixed(s.settings.Pass, 2),
 			"advancedgrading": []object{grading},
 		})
 	}
 	return object{"cm": module, "warnings": []object{}}, nil
+}
+
+func (s *Site) courses(arguments) (any, *failure) {
+	course := object{"id": CourseID, "maxbytes": s.settings.MaxBytes}
+	return object{"courses": []object{course}, "warnings": []object{}}, nil
 }
 
 func (s *Site) groupMode(arguments) (any, *failure) {
@@ -85,17 +90,22 @@ func (s *Site) assignments(args arguments) (any, *failure) {
 
 func (s *Site) describeAssignment() object {
 	set := &s.settings
-	return object{
+	described := object{
 		"id": AssignmentID, "cmid": set.Module, "course": CourseID, "name": assignmentName, "timemodified": 0,
 		"grade": s.gradeType(), "gradepenalty": bit(set.LatePenalty > 0),
 		"duedate": unix(set.Due), "allowsubmissionsfromdate": 0, "cutoffdate": 0, "timelimit": 0,
-		"nosubmissions": 0, "submissiondrafts": 0, "sendstudentnotifications": bit(!set.NoNotifications),
-		"teamsubmission": bit(set.Teams), "requireallteammemberssubmit": 0, "teamsubmissiongroupingid": 0,
+		"nosubmissions": 0, "submissiondrafts": bit(set.SubmitButton),
+		"sendstudentnotifications": bit(!set.NoNotifications),
+		"teamsubmission":           bit(set.Teams), "requireallteammemberssubmit": 0, "teamsubmissiongroupingid": 0,
 		"blindmarking": bit(set.Blind), "revealidentities": bit(s.revealed), "hidegrader": 0,
 		"attemptreopenmethod": set.reopenMethod(), "maxattempts": set.Attempts, "preventsubmissionnotingroup": 0,
 		"markingworkflow": bit(set.Workflow), "markingallocation": 0, "markinganonymous": 0,
 		"configs": s.pluginConfigs(),
 	}
+	if set.Release < "5" {
+		delete(described, "gradepenalty")
+	}
+	return described
 }
 
 // pluginConfigs lists the plugins that are on. Moodle leaves out the others.
@@ -110,6 +120,10 @@ func (s *Site) pluginConfigs() (configs []object) {
 	add("assignfeedback", "comments", true)
 	add("assignfeedback", "offline", true)
 	add("assignfeedback", "file", !s.settings.NoFeedbackFiles)
+	if s.settings.InlineComments {
+		inline := object{"plugin": "comments", "subtype": "assignfeedback", "name": "commentinline", "value": "1"}
+		configs = append(configs, inline)
+	}
 	return configs
 }
 

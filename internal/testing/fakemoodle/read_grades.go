@@ -3,6 +3,7 @@ package fakemoodle
 import (
 	"maps"
 	"slices"
+	"strings"
 )
 
 // getGrades lists the grade of each student's own newest attempt, so it has none after a reopening.
@@ -68,6 +69,9 @@ func (s *Site) gradebookUsers(user, group int) ([]*student, *failure) {
 	if st == nil {
 		return nil, errNoUser
 	}
+	if st.Unconfirmed {
+		return nil, errUnconfirmed
+	}
 	if !s.inSight(st) {
 		return nil, errNotInGroup
 	}
@@ -97,5 +101,23 @@ func (s *Site) gradeItemsOf(st *student) []object {
 		item["gradedategraded"] = unix(st.gradebookTime)
 		delete(item, "status")
 	}
-	return []object{other, item, total}
+	items := []object{other, item, total}
+	if s.settings.Outcome {
+		outcome := maps.Clone(item)
+		maps.Copy(outcome, object{"id": 4, "itemname": "Style", "itemnumber": 1000, "graderaw": nil})
+		if st.rating != 0 {
+			outcome["graderaw"] = st.rating
+		}
+		items = slices.Insert(items, 2, outcome)
+	}
+	if s.settings.NoGradeColumn {
+		for _, item := range items {
+			maps.DeleteFunc(item, isOfGradeColumn)
+		}
+	}
+	return items
+}
+
+func isOfGradeColumn(key string, _ any) bool {
+	return strings.HasPrefix(key, "grade") && key != "grademin" && key != "grademax"
 }

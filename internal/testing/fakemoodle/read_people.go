@@ -78,7 +78,7 @@ func (s *Site) getParticipant(args arguments) (any, *failure) {
 	switch {
 	case s.settings.NoRights:
 		return nil, errNoView
-	case st == nil || st.Suspended:
+	case st == nil || s.hides(st):
 		return nil, errNotInCourse
 	case s.filteredOut(st) || !s.inSight(st):
 		return nil, errFilteredOut
@@ -110,6 +110,9 @@ func (s *Site) userFlags(args arguments) (any, *failure) {
 }
 
 func (s *Site) userMappings(args arguments) (any, *failure) {
+	if s.settings.NonEditing {
+		return object{"assignments": []object{}, "warnings": noAccess()}, nil
+	}
 	var rows []object
 	for _, st := range s.students {
 		if st.participant != 0 {
@@ -126,7 +129,7 @@ func (s *Site) rowsOfAssignment(args arguments, key string, rows []object) objec
 	known := args.lists("assignmentids", AssignmentID)
 	switch {
 	case known && s.settings.NoRights:
-		reply["warnings"] = warning("assignment", "1", "No access rights in module context")
+		reply["warnings"] = noAccess()
 	case known && rows != nil:
 		reply["assignments"] = []object{{"assignmentid": AssignmentID, key: rows}}
 	case key != "submissions":
@@ -136,4 +139,31 @@ func (s *Site) rowsOfAssignment(args arguments, key string, rows []object) objec
 		reply["warnings"] = warning("module", "3", "No submissions found")
 	}
 	return reply
+}
+
+func noAccess() []object { return warning("assignment", "1", "No access rights in module context") }
+
+// enrolledUsers knows only the option that selects the suspended users.
+func (s *Site) enrolledUsers(args arguments) (any, *failure) {
+	if s.settings.NonEditing || s.settings.NoRights {
+		return nil, errNoRights
+	}
+	if args["options[0][name]"] != "onlysuspended" {
+		return nil, errParameter
+	}
+	return s.usersWhere(func(st *student) bool { return st.Suspended }), nil
+}
+
+func (s *Site) gradableUsers(args arguments) (any, *failure) {
+	isListed := func(st *student) bool { return !st.Suspended || args.int("onlyactive") == 0 && !s.settings.NonEditing }
+	return object{"users": s.usersWhere(isListed), "warnings": []object{}}, nil
+}
+
+func (s *Site) usersWhere(isListed func(*student) bool) (users []object) {
+	for _, st := range s.students {
+		if isListed(st) {
+			users = append(users, object{"id": st.id})
+		}
+	}
+	return users
 }

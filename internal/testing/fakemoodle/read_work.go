@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"time"
 )
 
 // getSubmissions lists the newest attempts, also those of suspended students and of other sections.
@@ -39,10 +40,11 @@ func (a arguments) selects(sub *submission) bool {
 }
 
 func (s *Site) describeSubmission(sub *submission) object {
+	modified := func(string) time.Time { return sub.modified }
 	plugins := []object{
 		{
 			"type": "file", "name": "File submissions",
-			"fileareas": s.describeFiles(submissionArea, sub.id, sub.files, sub.modified),
+			"fileareas": s.describeFiles(submissionArea, sub.id, sub.files, modified),
 		},
 		{"type": "comments", "name": "Submission comments"},
 	}
@@ -66,6 +68,9 @@ func (s *Site) submissionStatus(args arguments) (any, *failure) {
 	st := s.find(args.int("userid"))
 	if st == nil {
 		return nil, errNoUser
+	}
+	if st.Unconfirmed {
+		return nil, errUnconfirmed
 	}
 	if s.settings.NoRights {
 		return nil, errNoView
@@ -154,14 +159,23 @@ func (s *Site) previousAttempts(st *student) (list []object) {
 }
 
 func (s *Site) feedbackPlugins(g *grade) []object {
+	comment := g.comment
+	if !s.givesRawText {
+		comment = cleaned(comment)
+	}
 	plugins := []object{
-		textPlugin("comments", "Feedback comments", "feedback", g.comment),
+		textPlugin("comments", "Feedback comments", "feedback", comment),
 		{"type": "offline", "name": "Offline grading worksheet"},
+	}
+	uploaded := func(name string) time.Time { return g.uploaded[name] }
+	if g.annotations != "" {
+		areas := s.describeFiles(annotatedArea, g.id, Files{"annotated.pdf": g.annotations}, uploaded)
+		plugins = append(plugins, object{"type": "editpdf", "name": "Annotate PDF", "fileareas": areas})
 	}
 	if s.settings.NoFeedbackFiles {
 		return plugins
 	}
-	areas := s.describeFiles(feedbackArea, g.id, g.files, g.modified)
+	areas := s.describeFiles(feedbackArea, g.id, g.files, uploaded)
 	return append(plugins, object{"type": "file", "name": "Feedback files", "fileareas": areas})
 }
 

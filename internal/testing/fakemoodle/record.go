@@ -8,11 +8,13 @@ type Record struct {
 	Status  string // of that attempt: "new", "draft", "submitted", "reopened", or "" if Moodle has no row for it
 
 	// These are of the newest attempt that has a grade or feedback.
-	Grade   string
-	Grader  int
-	Comment string
-	Files   Files
+	Grade       string
+	Grader      int
+	Comment     string
+	Files       Files
+	Annotations string
 
+	Rating        int    // that of the outcome, or 0
 	Gradebook     string // the final grade
 	Workflow      string
 	Notifications int // how often a form was saved with "Notify student"
@@ -28,6 +30,7 @@ func (s *Site) record(st *student) Record {
 	r := Record{
 		Attempt:       max(0, len(s.submissions[s.ownerOf(st)])-1),
 		Status:        s.statusOf(s.ownerOf(st)),
+		Rating:        st.rating,
 		Gradebook:     st.gradebook,
 		Workflow:      st.workflow,
 		Notifications: st.notifications,
@@ -35,6 +38,7 @@ func (s *Site) record(st *student) Record {
 	for attempt := range r.Attempt + 1 {
 		if g := s.grades[gradeKey{st.id, attempt}]; g != nil && (g.points != "" || g.hasText()) {
 			r.Grade, r.Grader, r.Comment, r.Files = g.points, g.grader, g.comment, maps.Clone(g.files)
+			r.Annotations = g.annotations
 		}
 	}
 	return r

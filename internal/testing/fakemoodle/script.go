@@ -38,7 +38,7 @@ import (
 //	requests                      print the function of each request since the last such command
 //	before FUNCTION N ACTION, after FUNCTION N ACTION
 //	                              act once, at the Nth request for a function from now on; the action is drop,
-//	                              fail, empty, truncate, or one of the commands that change the site
+//	                              fail, empty, truncate, busy, or one of the commands that change the site
 //
 // A time is written as in RFC 3339, or as its distance from now.
 func ScriptCommand() func(*testscript.TestScript, bool, []string) {
@@ -179,7 +179,8 @@ func (s *script) work(args []string) Work {
 func (s *script) hook(args []string) Hook {
 	nth, err := strconv.Atoi(s.arg(args, 1))
 	s.ts.Check(err)
-	action := map[string]Action{"drop": Drop, "fail": Fail, "empty": Empty, "truncate": Truncate}[s.arg(args, 2)]
+	actions := map[string]Action{"drop": Drop, "fail": Fail, "empty": Empty, "truncate": Truncate, "busy": Busy}
+	action := actions[s.arg(args, 2)]
 	change := func() {}
 	if action == Proceed {
 		change = s.change(args[2], args[3:])

@@ -47,6 +47,7 @@ const (
 	Fail            // reply with status 503 and a page of HTML, as a proxy would
 	Empty           // reply with status 200 and no body
 	Truncate        // close the connection in the middle of the reply
+	Busy            // reply with status 429 and "Retry-After: 1", as a rate limit would
 )
 
 // Before sets the hook that runs before each request. Unless it returns Proceed, the request has no effect.
@@ -141,6 +142,10 @@ func deliver(w http.ResponseWriter, reply *httptest.ResponseRecorder, action Act
 		panic(http.ErrAbortHandler)
 	case Fail:
 		http.Error(w, "<html><body>Service Unavailable</body></html>", http.StatusServiceUnavailable)
+		return
+	case Busy:
+		w.Header().Set("Retry-After", "1")
+		w.WriteHeader(http.StatusTooManyRequests)
 		return
 	case Empty:
 		return

@@ -40,6 +40,8 @@ type Settings struct {
 	Module int    // the id in the assignment's address; 42 by default
 	Folder string // the site's path on its server, such as "/moodle"; it cannot be changed later
 
+	Release string // "5.1.10" by default; one before 5 has no late penalties
+
 	Max      float64
 	Due      time.Time
 	Scale    bool // the grade is a scale, and not points
@@ -54,24 +56,37 @@ type Settings struct {
 	Workflow bool
 	// LocksReleased keeps a grade that is released, or ready for release, from being changed, as Moodle 5.3 does.
 	LocksReleased bool
-	LatePenalty   float64 // the percentage of Max that the gradebook deducts for late work
+	// LatePenalty is the percentage of Max that the gradebook deducts for late work. An empty attempt counts as handed
+	// in when it was opened.
+	LatePenalty  float64
+	SubmitButton bool    // students must press Submit; see [Work.Draft]
+	Outcome      bool    // the grading form also has a rating; see [Site.Rate]
+	Factor       float64 // by which the gradebook multiplies a grade; 1 by default
 
 	OnlineText      bool
 	NoFeedbackFiles bool
 	NoNotifications bool // "Notify students" is off by default
 	HiddenGrades    bool // the gradebook hides the grades from the students
+	NoGradeColumn   bool // the course's user report leaves out the column Grade
+	InlineComments  bool // a student's online text becomes the comment, unless there is one
+	MaxBytes        int  // the course's limit on a file; saving a form drops a larger one
+	MaxCalls        int  // a proxy gives up on a request with more calls
 
-	Section      string // if set, the teacher sees only the students of this section
-	StatusFilter bool   // the teacher has left the filter "Not submitted" on in the browser
-	NoRights     bool   // the user who logs in is a student
-	ServiceOff   bool
-	SingleSignOn bool // the password is refused; see [Site.LaunchLink]
+	Section        string // if set, the teacher sees only the students of this section
+	StatusFilter   bool   // the teacher has left the filter "Not submitted" on in the browser
+	ListsSuspended bool   // the teacher has once ticked "Include suspended participants"
+	NonEditing     bool   // the teacher has the role "Non-editing teacher"
+	NoRights       bool   // the user who logs in is a student
+	ServiceOff     bool
+	SingleSignOn   bool // the password is refused; see [Site.LaunchLink]
 }
 
 func (s *Settings) setDefaults() {
 	s.Module = cmp.Or(s.Module, 42)
 	s.Max = cmp.Or(s.Max, 100)
 	s.Attempts = cmp.Or(s.Attempts, 1)
+	s.Factor = cmp.Or(s.Factor, 1)
+	s.Release = cmp.Or(s.Release, "5.1.10")
 }
 
 func (s *Settings) reopenMethod() string {
@@ -101,6 +116,8 @@ type Site struct {
 	submissions  map[owner][]*submission
 	grades       map[gradeKey]*grade
 	drafts       map[int]Files
+
+	givesRawText bool // the present call asks for texts as they are stored
 
 	requests      []Request
 	before, after Hook

@@ -17,7 +17,8 @@ type Student struct {
 	Section     string
 	Due         time.Time // an override of the assignment's due date
 	Extension   time.Time
-	Suspended   bool
+	Suspended   bool // the enrolment is
+	Unconfirmed bool // the account is, so that Moodle gives neither its status nor its gradebook
 }
 
 type student struct {
@@ -31,6 +32,7 @@ type student struct {
 	gradebookTime time.Time
 	locked        bool
 	overridden    bool
+	rating        int // that of the outcome, or 0
 }
 
 // The participant numbers overlap with the user ids, as they do on a small site, but run in the other direction.
@@ -111,8 +113,13 @@ func (s *Site) team(st *student) []*student {
 		return []*student{st}
 	}
 	return slices.DeleteFunc(slices.Clone(s.students), func(other *student) bool {
-		return other.Group != st.Group || other.Suspended
+		return other.Group != st.Group || s.hides(other)
 	})
+}
+
+// hides reports whether a student is left out for being suspended.
+func (s *Site) hides(st *student) bool {
+	return st.Suspended && (!s.settings.ListsSuspended || s.settings.NonEditing)
 }
 
 func (s *Site) inSight(st *student) bool {
@@ -122,7 +129,7 @@ func (s *Site) inSight(st *student) bool {
 // listed returns the students of the teacher's grading table.
 func (s *Site) listed() []*student {
 	return slices.DeleteFunc(slices.Clone(s.students), func(st *student) bool {
-		return st.Suspended || !s.inSight(st)
+		return s.hides(st) || !s.inSight(st)
 	})
 }
 

@@ -21,6 +21,12 @@ func (s *Site) submitGradingForm(args arguments) (any, *failure) {
 	}
 	attempt, _ := strconv.Atoi(fields.Get("attemptnumber"))
 	f := s.openForm(st, attempt, TeacherID)
+	if s.settings.Rubric && !s.isFrozen(st) {
+		if fields.Has("advancedgrading") { // This is text, where the ratings would be a list.
+			return nil, errType
+		}
+		fields.Set("grade", "") // The rubric is empty.
+	}
 	if !s.isFrozen(st) && !s.validGrade(fields.Get("grade")) {
 		return warning("Form validation failed.", "couldnotsavegrade", "Could not save grade."), nil
 	}

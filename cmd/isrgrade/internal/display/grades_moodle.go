@@ -161,6 +161,8 @@ func noteTitle(kind moodleroute.NoteKind) string {
 		moodleroute.Unreleased:       "grades that remain to be released in the marking workflow",
 		moodleroute.Penalized:        "grades that Moodle's late penalty has lowered",
 		moodleroute.GradebookDiffers: "grades that the gradebook does not have; look at its item for the assignment",
-		moodleroute.Hidden:           "grades that the gradebook hides from the students",
+		moodleroute.GradebookUnseen: "grades that are in the assignment; the course's user report does not show " +
+			"whether the gradebook has them",
+		moodleroute.Hidden: "grades that the gradebook hides from the students",
 	}[kind]
 }

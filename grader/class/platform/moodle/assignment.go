@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"html"
 	"slices"
+	"strings"
 	"time"
 )
 
@@ -17,23 +18,30 @@ type Assignment struct {
 	MaxGrade   float64   `json:"grade"` // negative for a scale, and 0 if there are no grades
 	DueDate    time.Time // zero for none; see [Client.DueDates] for a student's own
 
-	TeamSubmission                 bool
-	BlindMarking, RevealIdentities bool
-	MarkingWorkflow, GradePenalty  bool
-	SendStudentNotifications       bool
-	MaxAttempts                    int    // -1 for no limit
-	AttemptReopenMethod            string // "manual", "automatic" or "untilpass"; "none" in older releases
-	Configs                        []struct{ Plugin, Subtype, Name, Value string }
+	TeamSubmission                     bool
+	BlindMarking, RevealIdentities     bool
+	MarkingWorkflow, MarkingAllocation bool
+	SendStudentNotifications           bool
+	SubmissionDrafts                   Flag   // whether students must press Submit
+	GradePenalty                       Flag   // whether Moodle may deduct points for late work
+	MaxAttempts                        int    // -1 for no limit, and 0 if unknown
+	AttemptReopenMethod                string // "manual", "automatic" or "untilpass"; "none" in older releases; "" if unknown
+	Configs                            []config
 
-	GradingMethod     string `json:"-"` // such as "rubric" or "guide"; "" for a plain grade
-	GradeToPass       string `json:"-"` // in the notation of the teacher's language, such as "0.00"
-	HasSeparateGroups bool   `json:"-"` // whether a teacher may be limited to some groups
+	// Only a teacher who may edit the assignment sees these two.
+	HasRubric   Flag   `json:"-"` // or a marking guide
+	GradeToPass string `json:"-"` // in the notation of the teacher's language, such as "0.00"; "" if unknown
+
+	HasSeparateGroups bool `json:"-"` // whether a teacher may be limited to some groups
 }
+
+type config struct{ Plugin, Subtype, Name, Value string }
 
 // IsBlind reports whether the students' identities are still hidden.
 func (a Assignment) IsBlind() bool { return a.BlindMarking && !a.RevealIdentities }
 
-// CheckPoints returns an error unless the assignment is graded by a plain number of points.
+// CheckPoints returns an error unless the assignment is graded by a plain number of points. If a rubric
+// is unknown, [Client.SubmitGradingForm] finds it.
 func (a Assignment) CheckPoints() error {
 	const text = `the assignment on Moodle %s, and isrgrade gives points; in its settings, choose %s`
 	switch {
@@ -41,19 +49,23 @@ func (a Assignment) CheckPoints() error {
 		return fmt.Errorf(text, "is graded on a scale", `the type "Point"`)
 	case a.MaxGrade == 0:
 		return fmt.Errorf(text, "has no grade", `the type "Point"`)
-	case a.GradingMethod != "":
-		return fmt.Errorf(text, "is graded by a rubric or a marking guide", `the method "Simple direct grading"`)
+	case a.HasRubric == Yes:
+		return ErrRubric
 	}
 	return nil
 }
 
 // TakesFeedbackFiles reports whether the feedback type for files is switched on.
 func (a Assignment) TakesFeedbackFiles() bool {
-	type config = struct{ Plugin, Subtype, Name, Value string }
 	return slices.Contains(a.Configs, config{"file", "assignfeedback", "enabled", "1"})
 }
 
-// Assignment reads the assignment of a course module, in two requests.
+// CopiesTextToComment reports whether saving a form without a comment makes the student's online text the comment.
+func (a Assignment) CopiesTextToComment() bool {
+	return slices.Contains(a.Configs, config{"comments", "assignfeedback", "commentinline", "1"})
+}
+
+// Assignment reads the assignment of a course module, in two requests or three.
 func (c *Client) Assignment(ctx context.Context, module int64) (Assignment, error) {
 	const separateGroups = 1
 	type modules struct {
@@ -87,12 +99,24 @@ func (c *Client) Assignment(ctx context.Context, module int64) (Assignment, erro
 			a.GradeToPass = found.CM.GradePass
 			a.HasSeparateGroups = found.CM.GroupMode == separateGroups
 			for _, area := range found.CM.AdvancedGrading {
-				a.GradingMethod = area.Method
+				a.HasRubric = flagOf(area.Method != "")
 			}
-			return a, nil
+			return c.withKnownPenalty(ctx, a)
 		}
 	}
 	return Assignment{}, ErrNoRights // the module exists, so the list hides it
+}
+
+// withKnownPenalty tells a site that does not say whether it has a late penalty from one that is too old to have any.
+func (c *Client) withKnownPenalty(ctx context.Context, a Assignment) (Assignment, error) {
+	if a.GradePenalty != Unknown {
+		return a, nil
+	}
+	info, err := c.SiteInfo(ctx)
+	if strings.HasPrefix(info.Release, "3.") || strings.HasPrefix(info.Release, "4.") {
+		a.GradePenalty = No
+	}
+	return a, err
 }
 
 // lists holds the reply of one of the functions that list something for an assignment.
@@ -107,18 +131,25 @@ type lists struct {
 	}
 }
 
-// list calls such a function. Moodle answers with an empty list if there is nothing, if rights are missing and if the
-// assignment is unknown; only the warnings tell these apart.
+type listReply struct {
+	Assignments []lists
+	Warnings    []struct{ WarningCode, Message string }
+}
+
+// list calls such a function.
 func (c *Client) list(ctx context.Context, function string, a Assignment) (lists, error) {
-	const noRights, nothingFound = "1", "3"
-	type replies struct {
-		Assignments []lists
-		Warnings    []struct{ WarningCode, Message string }
-	}
-	reply, err := c.read[replies](ctx, function, args{"assignmentids[0]": a.ID})
-	switch {
-	case err != nil:
+	reply, err := c.read[listReply](ctx, function, args{"assignmentids[0]": a.ID})
+	if err != nil {
 		return lists{}, err
+	}
+	return c.listIn(reply)
+}
+
+// listIn returns the content of a reply. Moodle answers with an empty list if there is nothing, if rights are missing
+// and if the assignment is unknown; only the warnings tell these apart.
+func (c *Client) listIn(reply listReply) (lists, error) {
+	const noRights, nothingFound = "1", "3"
+	switch {
 	case len(reply.Assignments) > 0:
 		return reply.Assignments[0], nil
 	case len(reply.Warnings) == 0:

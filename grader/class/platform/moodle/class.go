@@ -3,17 +3,20 @@ package moodle
 import (
 	"cmp"
 	"context"
+	"errors"
 	"html"
 	"slices"
 	"time"
 )
 
-// A ClassState is an assignment with the students whom the teacher may grade. Suspended students are not among them.
+// A ClassState is an assignment with the students whom the teacher may grade.
 type ClassState struct {
 	Assignment
 	Address  Address
 	Students []Student // in the order of their user ids
 	Numbers  []int64   // all values of [Student.Number], also those of students who are not listed
+	// HidesNumbers is set if the teacher may not read the numbers, as a non-editing one may not.
+	HidesNumbers bool
 	// IsPartial is set if the teacher sees only some groups, so that the course may have further students.
 	IsPartial bool
 }
@@ -27,15 +30,31 @@ type Student struct {
 	// GroupID is the group in which the student hands in. Students who are in none, or in several, share the group 0.
 	GroupID   int64
 	GroupName string
-	Submitted bool
+	Submitted Flag // see [Student.HasSubmitted]
+	// IsSuspended is about the account and the enrolment. Whether such students are listed at all depends on a
+	// preference of the teacher.
+	IsSuspended         Flag  `json:"-"`
+	HasSuspendedAccount bool  `json:"suspended"`
+	RecordID            int64 // under blind marking, Number or -1
 
-	// Number is the N of "Participant N" in Moodle's downloads. It is 0 until Moodle has needed one.
+	// Number is the N of "Participant N" in Moodle's downloads. It is 0 until Moodle has needed one, or if it is hidden.
 	Number        int64            `json:"-"`
 	Newest        SubmissionRecord `json:"-"` // the student's or group's newest attempt, which may be empty
 	Work          SubmissionRecord `json:"-"` // the newest attempt that has work, or the zero value
 	Extension     time.Time        `json:"-"` // zero for none
 	WorkflowState string           `json:"-"`
 	Status        Status           `json:"-"` // read for each reopened attempt, and otherwise the zero value
+	// Refusal says why Moodle does not tell all about this student, whose work and grades are then unknown.
+	Refusal error `json:"-"`
+}
+
+// HasSubmitted reports whether Moodle calls any attempt submitted, even if that has nothing that isrgrade can read.
+func (s Student) HasSubmitted() Flag {
+	isSubmitted := func(a Attempt) bool { return a.Submission.Status == "submitted" }
+	if s.Newest.Status == "submitted" || slices.ContainsFunc(s.Status.Previous, isSubmitted) {
+		return Yes
+	}
+	return s.Submitted
 }
 
 // With returns the student with the attempts and the extension of a newer status.
@@ -48,7 +67,7 @@ func (s Student) With(status Status) Student {
 	return s
 }
 
-// Class reads the assignment of a course module and its students. That takes six requests, one more for each 100
+// Class reads the assignment of a course module and its students. That takes seven requests, one more for each 100
 // students whose attempt was reopened, and a few more if the assignment has separate groups.
 func (c *Client) Class(ctx context.Context, module int64) (*ClassState, error) {
 	a, err := c.Assignment(ctx, module)
@@ -56,7 +75,8 @@ func (c *Client) Class(ctx context.Context, module int64) (*ClassState, error) {
 		return nil, err
 	}
 	class := &ClassState{Assignment: a, Address: Address{c.site, module}}
-	for _, step := range []func(context.Context, *ClassState) error{c.readStudents, c.readFlags, c.readWork} {
+	type step func(context.Context, *ClassState) error
+	for _, step := range []step{c.readStudents, c.readSuspensions, c.readFlags, c.readWork} {
 		if err := step(ctx, class); err != nil {
 			return nil, err
 		}
@@ -88,6 +108,7 @@ func (c *Client) readStudents(ctx context.Context, class *ClassState) error {
 		}
 		for _, student := range students {
 			student.GroupName = html.UnescapeString(student.GroupName)
+			student.Number = max(student.RecordID, 0)
 			class.Students = append(class.Students, student)
 		}
 	}
@@ -99,10 +120,35 @@ func (c *Client) readStudents(ctx context.Context, class *ClassState) error {
 	return nil
 }
 
+// readSuspensions finds out whose enrolment is suspended, or has ended.
+func (c *Client) readSuspensions(ctx context.Context, class *ClassState) error {
+	type user struct{ ID int64 }
+	only := args{"courseid": class.Course, "options[0][name]": "onlysuspended", "options[0][value]": 1}
+	fields := args{"options[1][name]": "userfields", "options[1][value]": "id"}
+	users, err := c.read[[]user](ctx, "core_enrol_get_enrolled_users", only, fields)
+	listsSuspended := err == nil
+	if errors.Is(err, ErrNoRights) { // A non-editing teacher can ask only for the active students.
+		var active struct{ Users []user }
+		arguments := args{"courseid": class.Course, "onlyactive": 1}
+		active, err = c.read[struct{ Users []user }](ctx, "core_grades_get_gradable_users", arguments)
+		users = active.Users
+	}
+	for i := range class.Students {
+		s := &class.Students[i]
+		if s.HasSuspendedAccount {
+			s.IsSuspended = Yes
+		} else if listsSuspended || len(users) > 0 { // Moodle lists nobody as active while it computes the gradebook.
+			s.IsSuspended = flagOf(slices.Contains(users, user{s.UserID}) == listsSuspended)
+		}
+	}
+	return unlessRefusal(err)
+}
+
 // readFlags adds the participants' numbers, the extensions and the states of the workflow.
 func (c *Client) readFlags(ctx context.Context, class *ClassState) error {
 	numbers, err := c.list(ctx, "mod_assign_get_user_mappings", class.Assignment)
-	if err != nil {
+	class.HidesNumbers = errors.Is(err, ErrNoRights)
+	if err != nil && !class.HidesNumbers {
 		return err
 	}
 	flags, err := c.list(ctx, "mod_assign_get_user_flags", class.Assignment)
@@ -154,14 +200,17 @@ func (c *Client) readWork(ctx context.Context, class *ClassState) error {
 		}
 		if student.Newest.HasWork() {
 			student.Work = student.Newest
-		} else if student.Newest.Attempt > 0 || student.Submitted {
+		} else if student.Newest.Attempt > 0 || student.Submitted == Yes {
 			unclear = append(unclear, student.UserID)
 		}
 	}
-	statuses, err := c.Statuses(ctx, class.Assignment, unclear...)
-	for user, status := range statuses {
+	r, err := c.Read(ctx, class.Assignment, Query{Statuses: unclear})
+	for _, user := range unclear {
 		student := class.Student(user)
-		*student = student.With(status)
+		student.Refusal = r.Refusals[user]
+		if status, isRead := r.Statuses[user]; isRead {
+			*student = student.With(status)
+		}
 	}
 	return err
 }

@@ -1,8 +1,8 @@
 // Package moodle is a client of Moodle's web service, for what a teacher does with one assignment.
 //
 // The token goes only to the client's site, over https or on loopback, and in the body of a request. No redirect is
-// followed, and no error has the token. Reads are retried with backoff. Writes are never repeated, since a grade can
-// use up a student's attempt.
+// followed, and no error has the token. Reads are retried with backoff, or when the site says so. Writes are never
+// repeated, since a grade can use up a student's attempt.
 package moodle
 
 import (
@@ -14,7 +14,6 @@ import (
 	"io"
 	"net/http"
 	"net/url"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -27,7 +26,7 @@ const MaxFileSize = 128 << 20
 
 const (
 	maxRetries = 4
-	bundleSize = 100 // calls in one request
+	maxWait    = 10 * time.Minute // for one request, in all, while the site says that it is busy
 	formType   = "application/x-www-form-urlencoded"
 )
 
@@ -97,7 +96,10 @@ func (c *Client) statusError(reply *http.Response, content []byte) error {
 	if err := c.failureIn(content); err != nil {
 		return err
 	}
+	wait := retryAfter(reply.Header)
 	switch code := reply.StatusCode; {
+	case wait > 0 && (code == http.StatusTooManyRequests || code == http.StatusServiceUnavailable):
+		return busyError{c.errorOf(ErrBusy, reply.Status+"; retry after "+wait.String()), wait}
 	case code >= 300 && code < 400:
 		return c.errorOf(ErrOtherSite, reply.Header.Get("Location"))
 	case code == http.StatusForbidden && len(content) == 0:
@@ -110,15 +112,46 @@ func (c *Client) statusError(reply *http.Response, content []byte) error {
 	return c.errorOf(ErrRefused, reply.Status)
 }
 
+// retryAfter returns the pause that a reply asks for, or 0.
+func retryAfter(header http.Header) time.Duration {
+	if seconds, err := strconv.ParseInt(header.Get("Retry-After"), 10, 32); err == nil {
+		return time.Duration(seconds) * time.Second
+	}
+	until, err := http.ParseTime(header.Get("Retry-After"))
+	if err != nil {
+		return 0
+	}
+	if now, err := http.ParseTime(header.Get("Date")); err == nil {
+		return until.Sub(now) // The site's clock may differ from ours.
+	}
+	return time.Until(until)
+}
+
+// patiently repeats a request for as long as the site turns it away and says when to come back, up to maxWait.
+func patiently[T any](ctx context.Context, request func() (T, error)) (T, error) {
+	var waited time.Duration
+	for {
+		value, err := request()
+		busy, isBusy := errors.AsType[busyError](err)
+		waited += busy.wait
+		if !isBusy || waited > maxWait {
+			return value, err
+		}
+		if err := busy.sleep(ctx); err != nil {
+			return value, err
+		}
+	}
+}
+
 // retrying repeats a read while its error may pass.
 func (c *Client) retrying[T any](ctx context.Context, read func() (T, error)) (T, error) {
 	backoff := retry.WithMaxRetries(maxRetries, retry.NewExponential(c.Backoff))
 	return retry.DoValue(ctx, backoff, func(context.Context) (T, error) {
-		value, err := read()
+		value, err := patiently(ctx, read)
 		if errors.Is(err, errAccess) {
 			value, err = read() // Moodle has now deleted an expired token, and says so
 		}
-		if errors.Is(err, ErrConnection) || errors.Is(err, ErrBadReply) {
+		if IsLost(err) {
 			err = retry.RetryableError(err)
 		}
 		return value, err
@@ -187,39 +220,4 @@ func (c *Client) call[T any](ctx context.Context, function string, arguments ...
 // read calls a function that changes nothing, and retries it.
 func (c *Client) read[T any](ctx context.Context, function string, arguments ...args) (T, error) {
 	return c.retrying(ctx, func() (T, error) { return c.call[T](ctx, function, arguments...) })
-}
-
-// readEach calls a function for each user, with many calls in one request. The arguments are numbers, and get the
-// user's id as "userid". Moodle stops at the first error, which is returned with the values so far.
-func (c *Client) readEach[T any](
-	ctx context.Context, function string, arguments args, users []int64,
-) (map[int64]T, error) {
-	values := map[int64]T{}
-	for bundle := range slices.Chunk(users, bundleSize) {
-		var requests []args
-		for i, user := range bundle {
-			arguments["userid"] = user
-			encoded, _ := json.Marshal(arguments, json.Deterministic(true)) // numbers cannot fail
-			prefix := "requests[" + strconv.Itoa(i) + "]"
-			requests = append(requests, args{prefix + "[function]": function, prefix + "[arguments]": string(encoded)})
-		}
-		type replies struct {
-			Responses []struct{ Data, Exception string }
-		}
-		reply, err := c.read[replies](ctx, "tool_mobile_call_external_functions", requests...)
-		if err != nil {
-			return values, err
-		}
-		for i, user := range bundle {
-			if i >= len(reply.Responses) {
-				return values, c.errorOf(ErrBadReply, function+" was not answered for every student")
-			}
-			value, err := c.parse[T]([]byte(reply.Responses[i].Data + reply.Responses[i].Exception))
-			if err != nil {
-				return values, err
-			}
-			values[user] = value
-		}
-	}
-	return values, nil
 }

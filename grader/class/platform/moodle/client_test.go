@@ -157,21 +157,6 @@ func TestErrorsOfAnUpload(t *testing.T) {
 	}
 }
 
-func TestABundleStopsAtItsFirstError(t *testing.T) {
-	const first = `{"error":false,"data":"{\"id\":5,\"duedate\":60}"}`
-	for rest, want := range map[string]error{
-		`,{"error":true,"exception":"{\"errorcode\":\"userisfilteredout\"}"}`: ErrFilteredOut,
-		``: ErrBadReply,
-	} {
-		client, _ := serve(t, cannedReply{body: `{"responses":[` + first + rest + `]}`})
-		extended := Student{UserID: 7, Extension: time.Unix(90, 0)}
-		due, err := client.DueDates(t.Context(), Assignment{}, Student{UserID: 5}, Student{UserID: 6}, extended)
-		if !errors.Is(err, want) || len(due) != 2 || due[5].Unix() != 60 || due[7].Unix() != 90 {
-			t.Errorf("got %v, %v; want two dates and %v", due, err, want)
-		}
-	}
-}
-
 func TestWhyNoZero(t *testing.T) {
 	now := time.Unix(1000, 0)
 	past, future := now.Add(-time.Hour), now.Add(time.Hour)

@@ -2,7 +2,10 @@ package moodle
 
 import (
 	"cmp"
+	"context"
+	"errors"
 	"fmt"
+	"time"
 )
 
 // An Error is a kind of failure. The errors of this package wrap one, for errors.Is.
@@ -22,19 +25,51 @@ const (
 	ErrNoStudents        Error = "Moodle lists no student whom this account may grade"
 	ErrFilteredOut       Error = "Moodle hides the students who fail your filter on its page Submissions, so clear that"
 	ErrNotSaved          Error = "Moodle did not save the grade"
-	ErrFileChanged       Error = "a file is not the one that Moodle has listed"
-	ErrTooLarge          Error = "a file or reply is too large"
-	ErrOtherSite         Error = "Moodle refers to another address, to which the token is not sent"
-	ErrRefused           Error = "Moodle refused the request" // for any other reason
+	ErrRubric            Error = "the assignment on Moodle is graded by a rubric or a marking guide, and isrgrade gives points; " +
+		`in its settings, choose the method "Simple direct grading"`
+	ErrBusy        Error = "Moodle takes no more requests for now"
+	ErrFileChanged Error = "a file is not the one that Moodle has listed"
+	ErrTooLarge    Error = "a file or reply is too large"
+	ErrOtherSite   Error = "Moodle refers to another address, to which the token is not sent"
+	ErrRefused     Error = "Moodle refused the request" // for any other reason
 	// After ErrConnection and ErrBadReply, a write may or may not have taken effect.
 	ErrConnection Error = "cannot reach Moodle"
 	ErrBadReply   Error = "Moodle's reply cannot be used"
 )
 
+// IsLost reports whether a request has had no answer.
+func IsLost(err error) bool { return errors.Is(err, ErrConnection) || errors.Is(err, ErrBadReply) }
+
+// unlessRefusal returns nil if Moodle has answered, but will not tell something to this teacher.
+func unlessRefusal(err error) error {
+	if errors.Is(err, ErrNoRights) || errors.Is(err, ErrRefused) || errors.Is(err, errAccess) {
+		return nil
+	}
+	return err
+}
+
+// A busyError is an [ErrBusy] with the pause that the site asks for.
+type busyError struct {
+	error
+	wait time.Duration
+}
+
+func (e busyError) Unwrap() error { return e.error }
+
+func (e busyError) sleep(ctx context.Context) error {
+	select {
+	case <-ctx.Done():
+		return ctx.Err()
+	case <-time.After(e.wait):
+		return nil
+	}
+}
+
 // A failure is an error in a reply. The web service's functions put its text into Message, and the scripts for tokens
 // and files into Text.
 type failure struct {
 	ErrorCode, Message string
+	Exception          string // its class in PHP; an error of PHP itself has no code
 	Text               string `json:"error"`
 }
 
@@ -43,10 +78,16 @@ var (
 	errAccess      = fmt.Errorf("%w", ErrServiceOff)
 	errNoRecord    = fmt.Errorf("%w", ErrRefused) // an id is unknown
 	errNoParameter = fmt.Errorf("%w", ErrRefused)
+	errType        = fmt.Errorf("%w", ErrRefused) // PHP has met a value of the wrong type
 )
 
 func (f failure) kind() error {
-	switch f.ErrorCode {
+	const draftAreaTime = 5 * time.Second // Moodle's limit allows one more draft area after this time.
+	switch cmp.Or(f.ErrorCode, f.Exception) {
+	case "TypeError":
+		return errType
+	case "maxdraftitemids":
+		return busyError{ErrBusy, draftAreaTime}
 	case "invalidlogin":
 		return ErrLogin
 	case "invalidtoken", "invalidtimedtoken":
@@ -74,8 +115,8 @@ func (f failure) kind() error {
 // failureIn returns the error that a reply reports, or nil. Moodle sends errors with the status 200.
 func (c *Client) failureIn(body []byte) error {
 	var f failure
-	if decode(body, &f) != nil || f.ErrorCode == "" {
+	if decode(body, &f) != nil || f.ErrorCode+f.Exception == "" {
 		return nil
 	}
-	return c.errorOf(f.kind(), cmp.Or(f.Message, f.Text)+" ("+f.ErrorCode+")")
+	return c.errorOf(f.kind(), cmp.Or(f.Message, f.Text)+" ("+cmp.Or(f.ErrorCode, f.Exception)+")")
 }

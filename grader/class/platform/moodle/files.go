@@ -2,6 +2,7 @@ package moodle
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/sha1"
 	"errors"
@@ -66,7 +67,9 @@ func (c *Client) Upload(ctx context.Context, draft int64, file File, content []b
 		ItemID           int64
 		Error, ErrorType string
 	}
-	reply, err := c.request[stored](ctx, "/webservice/upload.php", form.FormDataContentType(), body.String())
+	reply, err := patiently(ctx, func() (stored, error) {
+		return c.request[stored](ctx, "/webservice/upload.php", form.FormDataContentType(), body.String())
+	})
 	switch {
 	case errors.Is(err, errNoParameter): // PHP drops the whole of a request that is too large, with its token
 		return 0, c.errorOf(ErrTooLarge, file.Name)
@@ -78,4 +81,25 @@ func (c *Client) Upload(ctx context.Context, draft int64, file File, content []b
 		return 0, c.errorOf(failure{ErrorCode: reply[0].ErrorType}.kind(), reply[0].Error)
 	}
 	return reply[0].ItemID, nil
+}
+
+func (c *Client) deletionCall(draft int64, name string, into *Readings) bundledCall {
+	arguments := args{"draftitemid": draft, "files": []args{{"filepath": "/", "filename": name}}}
+	return bundledCall{"core_files_delete_draft_files", arguments, func(reply []byte) error {
+		deleted, _ := c.parse[struct{ ParentPaths []string }](reply) // After an error, the file is just not deleted.
+		into.IsFileDeleted = len(deleted.ParentPaths) > 0
+		return nil
+	}}
+}
+
+// FeedbackFileLimit returns a size up to which a feedback file is sure to be saved. Moodle takes a larger one into a
+// draft, and drops it in silence when it saves the form.
+func (c *Client) FeedbackFileLimit(ctx context.Context, a Assignment) (int64, error) {
+	const lowestLimit = 10 << 10 // that a course can choose
+	type courses struct{ Courses []struct{ MaxBytes *int64 } }
+	reply, err := c.read[courses](ctx, "core_course_get_courses_by_field", args{"field": "id", "value": a.Course})
+	if len(reply.Courses) == 0 || reply.Courses[0].MaxBytes == nil {
+		return lowestLimit, unlessRefusal(err)
+	}
+	return cmp.Or(*reply.Courses[0].MaxBytes, MaxFileSize), nil
 }

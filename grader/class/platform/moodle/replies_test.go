@@ -72,7 +72,7 @@ func TestWhoseStatusIsReadBesideTheListOfSubmissions(t *testing.T) {
 	} {
 		list := cannedReply{body: `{"assignments":[{"submissions":[{"userid":5,"attemptnumber":` + c.attempt + `}]}]}`}
 		client, _ := serve(t, list, status)
-		class := &ClassState{Students: []Student{{UserID: 5, Submitted: c.submitted}}}
+		class := &ClassState{Students: []Student{{UserID: 5, Submitted: flagOf(c.submitted)}}}
 		if err := client.readWork(t.Context(), class); err != nil || class.Students[0].Work.HasWork() != c.want {
 			t.Errorf("%s: got %+v, %v", name, class.Students[0].Work, err)
 		}
@@ -89,7 +89,7 @@ func TestAStatusMustBeThatOfItsStudent(t *testing.T) {
 		"another student's":    {`{"userid":6}`, ErrBadReply},
 	} {
 		client, _ := serve(t, bundleOf(`{"lastattempt":{"submission":`+c.submission+`}}`))
-		if _, err := client.Statuses(t.Context(), Assignment{}, 5); !errors.Is(err, c.want) {
+		if _, err := client.Read(t.Context(), Assignment{}, Query{Statuses: []int64{5}}); !errors.Is(err, c.want) {
 			t.Errorf("%s: got %v, want %v", name, err, c.want)
 		}
 	}
@@ -114,9 +114,9 @@ func TestWhichItemOfTheGradebookIsTheStudentsGrade(t *testing.T) {
 		"an outcome":           {"5", `{"cmid":42,"itemnumber":1000}`, false},
 	} {
 		client, _ := serve(t, bundleOf(`{"usergrades":[{"userid":`+c.user+`,"gradeitems":[`+c.item+`]}]}`))
-		items, err := client.Gradebook(t.Context(), Assignment{Module: 42}, 5)
-		if _, isFound := items[5]; isFound != c.want || err != nil {
-			t.Errorf("%s: got %v, %v", name, items, err)
+		r, err := client.Read(t.Context(), Assignment{Module: 42}, Query{Gradebook: []int64{5}})
+		if isFound := r.Items[5].Module == 42; isFound != c.want || err != nil {
+			t.Errorf("%s: got %v, %v", name, r.Items, err)
 		}
 	}
 }
@@ -137,7 +137,7 @@ func TestWhatIsReadAtTheAddressOfAnAssignment(t *testing.T) {
 		"the token has expired":   {module: exception("invalidtoken"), want: ErrToken},
 	} {
 		settings := cmp.Or(c.settings, `"blindmarking":0`)
-		list := cannedReply{body: `{"courses":[{"assignments":[{"cmid":42,` + settings + `}]}]}`}
+		list := cannedReply{body: `{"courses":[{"assignments":[{"cmid":42,"gradepenalty":0,` + settings + `}]}]}`}
 		client, _ := serve(t, c.module, list)
 		if a, err := client.Assignment(t.Context(), 42); !errors.Is(err, c.want) || a.IsBlind() != c.isBlind {
 			t.Errorf("%s: got %+v, %v; want %v", name, a, err, c.want)

@@ -1,8 +1,8 @@
 package moodle
 
 import (
+	"cmp"
 	"context"
-	"errors"
 	"slices"
 	"time"
 )
@@ -17,8 +17,11 @@ type Attempt struct {
 // FeedbackFiles returns the feedback files of all teachers.
 func (a Attempt) FeedbackFiles() []File { return a.FeedbackPlugins.files() }
 
-// Comment returns the HTML of the feedback comment, or "".
-func (a Attempt) Comment() string { return a.FeedbackPlugins.text("comments") }
+// Comment returns the feedback comment as Moodle stores it, or the zero value.
+func (a Attempt) Comment() Text { return a.FeedbackPlugins.text("comments") }
+
+// IsAnnotated reports whether a teacher has annotated the submission as a PDF file.
+func (a Attempt) IsAnnotated() bool { return a.FeedbackPlugins.filesOf("editpdf", "download") != nil }
 
 // A Status is all that Moodle tells about one student's attempts. Moodle leaves out the grade and feedback of the
 // newest attempt while the student cannot see them, as before a marking workflow has released them.
@@ -39,8 +42,17 @@ func (s Status) Work() (work Attempt) {
 	return work
 }
 
-// Statuses reads the status of each user, with one request for 100 users.
-func (c *Client) Statuses(ctx context.Context, a Assignment, users ...int64) (map[int64]Status, error) {
+// Attempt returns the attempt with a number, or else the newest.
+func (s Status) Attempt(number int) Attempt {
+	for _, earlier := range s.Previous {
+		if earlier.Submission.Attempt == number {
+			return earlier
+		}
+	}
+	return s.Newest
+}
+
+func (c *Client) statusCall(a Assignment, user int64, into *Readings) bundledCall {
 	type replies struct {
 		LastAttempt *struct {
 			Submission, TeamSubmission SubmissionRecord
@@ -53,52 +65,65 @@ func (c *Client) Statuses(ctx context.Context, a Assignment, users ...int64) (ma
 		}
 		PreviousAttempts []Attempt
 	}
-	all, err := c.readEach[replies](ctx, "mod_assign_get_submission_status", args{"assignid": a.ID}, users)
-	if err != nil {
-		return nil, err
-	}
-	statuses := map[int64]Status{}
-	for user, reply := range all {
+	use := func(reply replies) error {
 		last := reply.LastAttempt
 		if last == nil {
-			return nil, c.errorOf(ErrBadReply, "a student's status lacks the last attempt")
+			into.Refusals[user] = c.errorOf(ErrRefused, "the student's status lacks the last attempt")
+			return nil
 		}
 		if owner := last.Submission.UserID; owner != 0 && owner != user {
-			return nil, c.errorOf(ErrBadReply, "a status is not that of its student")
+			return c.errorOf(ErrBadReply, "a status is not that of its student")
 		}
 		newest := Attempt{last.Submission, reply.Feedback.Grade, reply.Feedback.Plugins}
 		if a.TeamSubmission {
 			newest.Submission = last.TeamSubmission
 		}
-		statuses[user] = Status{newest, reply.PreviousAttempts, last.ExtensionDueDate, last.GradingStatus}
+		into.Statuses[user] = Status{newest, reply.PreviousAttempts, last.ExtensionDueDate, last.GradingStatus}
+		return nil
 	}
-	return statuses, nil
+	return c.about(user, "mod_assign_get_submission_status", args{"assignid": a.ID}, into.Refusals, use)
 }
 
-// DueDates reads each student's own due date, with one request for 100 students. That is the extension, or else the
-// override, or else the assignment's date; it is zero if there is none. After an error such as [ErrFilteredOut], the
-// map has the dates that could be read.
-func (c *Client) DueDates(ctx context.Context, a Assignment, students ...Student) (map[int64]time.Time, error) {
-	dates := map[int64]time.Time{}
-	var users []int64
-	for _, student := range students {
-		if student.Extension.IsZero() {
-			users = append(users, student.UserID)
-		} else {
-			dates[student.UserID] = student.Extension
-		}
-	}
+func (c *Client) dueDateCall(a Assignment, user int64, into *Readings) bundledCall {
 	type participant struct {
 		ID      int64
 		DueDate time.Time
 	}
-	arguments := args{"assignid": a.ID, "embeduser": 0}
-	all, err := c.readEach[participant](ctx, "mod_assign_get_participant", arguments, users)
-	for user, reply := range all {
+	use := func(reply participant) error {
 		if reply.ID != user {
-			return nil, errors.Join(err, c.errorOf(ErrBadReply, "a due date is not that of its student"))
+			return c.errorOf(ErrBadReply, "a due date is not that of its student")
 		}
-		dates[user] = reply.DueDate
+		into.Overrides[user] = reply.DueDate
+		return nil
+	}
+	arguments := args{"assignid": a.ID, "embeduser": 0}
+	return c.about(user, "mod_assign_get_participant", arguments, into.DueRefusals, use)
+}
+
+// DueDate returns a student's own due date, and reports whether that was read. It is the later of an extension and the
+// date that would apply without it, and zero if the student has none.
+func (r Readings) DueDate(s Student) (due time.Time, isKnown bool) {
+	due, isKnown = r.Overrides[s.UserID]
+	if !due.IsZero() && s.Extension.After(due) {
+		return s.Extension, true
+	}
+	return due, isKnown
+}
+
+// DueDates reads each student's own due date; see [Readings.DueDate]. The map lacks those that cannot be read, and the
+// error then says why. [ErrFilteredOut], [ErrNoRights] and [ErrRefused] concern only some students.
+func (c *Client) DueDates(ctx context.Context, a Assignment, students ...Student) (map[int64]time.Time, error) {
+	var q Query
+	for _, student := range students {
+		q.DueDates = append(q.DueDates, student.UserID)
+	}
+	r, err := c.Read(ctx, a, q)
+	dates := map[int64]time.Time{}
+	for _, student := range students {
+		if due, isKnown := r.DueDate(student); isKnown {
+			dates[student.UserID] = due
+		}
+		err = cmp.Or(err, r.DueRefusals[student.UserID])
 	}
 	return dates, err
 }

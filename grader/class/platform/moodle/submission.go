@@ -19,16 +19,28 @@ type File struct {
 
 // plugins are the parts of a submission or of feedback, one for each type that is switched on.
 type plugins []struct {
-	Type         string
-	FileAreas    []struct{ Files []File }
-	EditorFields []struct{ Text string }
+	Type      string
+	FileAreas []struct {
+		Area  string
+		Files []File
+	}
+	EditorFields []Text
+}
+
+// A Text is the content of an editor.
+type Text struct {
+	Text   string
+	Format int // such as 1 for HTML
 }
 
 // files returns the uploaded files, sorted by their paths. The pictures in a text are not among them.
-func (all plugins) files() (files []File) {
+func (all plugins) files() []File { return all.filesOf("file", "") }
+
+// filesOf returns the files of one area of a plugin, or of all its areas for "".
+func (all plugins) filesOf(kind, name string) (files []File) {
 	for _, plugin := range all {
 		for _, area := range plugin.FileAreas {
-			if plugin.Type == "file" {
+			if plugin.Type == kind && (name == "" || area.Area == name) {
 				files = append(files, area.Files...)
 			}
 		}
@@ -51,15 +63,15 @@ type SubmissionRecord struct {
 func (s SubmissionRecord) Files() []File { return s.Plugins.files() }
 
 // Text returns the HTML that the student has typed into Moodle, or "".
-func (s SubmissionRecord) Text() string { return s.Plugins.text("onlinetext") }
+func (s SubmissionRecord) Text() string { return s.Plugins.text("onlinetext").Text }
 
-func (all plugins) text(kind string) string {
+func (all plugins) text(kind string) Text {
 	for _, plugin := range all {
 		if plugin.Type == kind && len(plugin.EditorFields) > 0 {
-			return plugin.EditorFields[0].Text
+			return plugin.EditorFields[0]
 		}
 	}
-	return ""
+	return Text{}
 }
 
 // HasWork reports whether the attempt has files or text.

@@ -9,12 +9,14 @@
 package moodleroute
 
 import (
+	"cmp"
 	"context"
+	"sync"
+	"time"
 
 	"isrgrade/grader/class/platform/moodle"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/report/pages"
-	"isrgrade/internal/lists"
 )
 
 // A Person is a user of Moodle as an output folder knows them.
@@ -39,77 +41,97 @@ type Book struct {
 	Input
 	students []*student
 	failures []Note // of the writes that were not made
+
+	// Several writes run at a time. Each has its own students, and they share these fields.
+	mutex  sync.Mutex
+	grades map[int64]moodle.Grade // Moodle's list, by user id
+	newest time.Time              // the time of its latest change
 }
 
 // Read reads the grades of the class.
 func Read(ctx context.Context, in Input) (*Book, error) {
 	b := &Book{Input: in}
-	for _, participant := range in.Live.Students {
-		b.students = append(b.students, &student{Student: participant, person: in.People[participant.UserID]})
-	}
-	// The list of grades lacks some members of groups, and whether a group can be written once depends on its feedback.
-	isUnread := func(s *student) bool { return in.Live.TeamSubmission && s.Status.GradingStatus == "" }
-	if err := b.readStatuses(ctx, lists.Filter(b.students, isUnread)); err != nil {
-		return nil, err
-	}
-	return b, b.readGrades(ctx, b.students)
+	return b, b.readClass(ctx)
 }
 
-// reread reads all about some students again.
-func (b *Book) reread(ctx context.Context, all []*student) error {
-	if err := b.readStatuses(ctx, all); err != nil {
-		return err
+func (b *Book) readClass(ctx context.Context) error {
+	var q moodle.Query
+	b.students = nil
+	for _, participant := range b.Live.Students {
+		s := &student{Student: participant, person: b.People[participant.UserID]}
+		b.students = append(b.students, s)
+		// Asking for the status of a student without work would create an empty submission.
+		b.ask(&q, s, s.Work.HasWork() || b.Live.TeamSubmission)
 	}
-	if err := b.readGrades(ctx, all); err != nil {
-		return err
-	}
-	if b.Live.MaxAttempts == 1 && !b.Live.TeamSubmission {
-		return nil
-	}
-	// The list of grades lacks one that has reopened its attempt since the statuses were read, and some of groups.
-	if err := b.readStatuses(ctx, all); err != nil {
-		return err
-	}
-	for _, s := range all {
-		s.setRecord(s.Status.Newest.Grade, s.record)
-	}
-	return nil
-}
-
-func (b *Book) readStatuses(ctx context.Context, all []*student) error {
-	statuses, err := b.Client.Statuses(ctx, b.Live.Assignment, userIDs(all)...)
-	if err != nil {
-		return err
-	}
-	for _, s := range all {
-		s.Student = s.With(statuses[s.UserID])
-	}
-	return nil
-}
-
-func (b *Book) readGrades(ctx context.Context, all []*student) error {
-	if err := b.readDueDates(ctx, all); err != nil {
-		return err
-	}
-	items, err := b.Client.Gradebook(ctx, b.Live.Assignment, userIDs(all)...)
-	if err != nil {
-		return err
-	}
-	// These come last, so that little time passes between reading a grade and writing it.
 	grades, err := b.Client.Grades(ctx, b.Live.Assignment)
 	if err != nil {
 		return err
 	}
+	b.grades = map[int64]moodle.Grade{}
+	b.addGrades(grades)
+	return b.read(ctx, q, b.students)
+}
+
+// reread reads all about some students again, with one request.
+func (b *Book) reread(ctx context.Context, all []*student) error {
+	var q moodle.Query
 	for _, s := range all {
-		s.item, s.hasItem = items[s.UserID]
-		s.setRecord(grades[s.UserID], s.Status.Newest.Grade)
+		b.ask(&q, s, true)
+	}
+	// A status has the grade, unless Moodle keeps that from the student.
+	if b.Live.IsBlind() || b.Live.MarkingWorkflow {
+		q.GradesSince = new(b.unseenSince())
+	}
+	return b.read(ctx, q, all)
+}
+
+func (b *Book) ask(q *moodle.Query, s *student, withStatus bool) {
+	q.Gradebook = append(q.Gradebook, s.UserID)
+	if withStatus {
+		q.Statuses = append(q.Statuses, s.UserID)
+	}
+	if !s.Work.HasWork() || b.Live.GradePenalty != moodle.No {
+		q.DueDates = append(q.DueDates, s.UserID)
+	}
+}
+
+func (b *Book) read(ctx context.Context, q moodle.Query, all []*student) error {
+	r, err := b.Client.Read(ctx, b.Live.Assignment, q)
+	if err != nil {
+		return err
+	}
+	b.mutex.Lock()
+	defer b.mutex.Unlock()
+	b.addGrades(r.Grades)
+	for _, s := range all {
+		if status, isRead := r.Statuses[s.UserID]; isRead {
+			s.Student = s.With(status)
+		}
+		s.Refusal = cmp.Or(r.Refusals[s.UserID], s.Refusal)
+		s.item = r.Items[s.UserID]
+		s.due, s.isDueKnown = r.DueDate(s.Student)
+		s.dueRefusal = r.DueRefusals[s.UserID]
+		s.setRecord(s.Status.Newest.Grade, b.grades[s.UserID])
 	}
 	return nil
 }
 
-func userIDs(all []*student) (users []int64) {
-	for _, s := range all {
-		users = append(users, s.UserID)
+// addGrades takes the changes in Moodle's list of grades. Replies may overtake each other.
+func (b *Book) addGrades(grades map[int64]moodle.Grade) {
+	for user, grade := range grades {
+		if old := b.grades[user]; grade.Attempt != old.Attempt || !grade.TimeModified.Before(old.TimeModified) {
+			b.grades[user] = grade
+		}
+		if grade.TimeModified.After(b.newest) && grade.TimeModified.Before(time.Now()) {
+			b.newest = grade.TimeModified
+		}
 	}
-	return users
+}
+
+// unseenSince returns a time before which Moodle has saved no grade that the book lacks.
+func (b *Book) unseenSince() time.Time {
+	const savingTime = 5 * time.Second // Moodle dates a grade before it stores it.
+	b.mutex.Lock()
+	defer b.mutex.Unlock()
+	return b.newest.Add(-savingTime)
 }

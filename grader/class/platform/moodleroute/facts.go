@@ -2,44 +2,31 @@ package moodleroute
 
 import (
 	"cmp"
-	"context"
-	"errors"
-	"isrgrade/grader/class/platform/moodle"
 	"time"
+
+	"isrgrade/grader/class/platform/moodle"
 )
 
-// readDueDates finds out whether the students who have no work may still hand in.
-func (b *Book) readDueDates(ctx context.Context, all []*student) error {
-	var missing []moodle.Student
-	for _, s := range all {
-		if !s.Work.HasWork() {
-			missing = append(missing, s.Student)
-		}
-	}
-	dates, err := b.Client.DueDates(ctx, b.Live.Assignment, missing...)
-	if err != nil && !errors.Is(err, moodle.ErrFilteredOut) && !errors.Is(err, moodle.ErrNoRights) {
-		return err
-	}
-	for _, s := range all {
-		due, isKnown := dates[s.UserID]
+// findWhoMayHandIn finds out whether the students who have no work may still hand in.
+func (b *Book) findWhoMayHandIn() {
+	for _, s := range b.students {
 		switch {
 		case s.Work.HasWork():
 			s.whyNoOwnZero = ""
 		case b.Live.TeamSubmission && (b.Live.IsBlind() || s.isUnreleased(b.Live.Assignment)):
 			s.whyNoOwnZero = "until the grades are released, Moodle does not show that of a group without a submission"
-		case isKnown:
-			s.whyNoOwnZero = moodle.WhyNoZero(b.Live.Assignment, due, time.Now())
+		case s.isDueKnown:
+			s.whyNoOwnZero = moodle.WhyNoZero(b.Live.Assignment, s.due, time.Now())
 		default:
 			s.whyNoOwnZero = "the student's due date cannot be read"
-			if err != nil {
-				s.whyNoOwnZero += ": " + err.Error()
+			if s.dueRefusal != nil {
+				s.whyNoOwnZero += ": " + s.dueRefusal.Error()
 			}
 		}
 	}
-	for _, s := range all {
+	for _, s := range b.students {
 		s.whyNoZero = cmp.Or(s.whyNoOwnZero, b.whyNoZeroInGroup(s))
 	}
-	return nil
 }
 
 // whyNoZeroInGroup names a member who may still hand in the work of the student's group.

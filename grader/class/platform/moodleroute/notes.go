@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"isrgrade/grader/class/platform/gradeplan"
+	"isrgrade/grader/class/platform/moodle"
 	"isrgrade/grader/class/record/assessment"
 )
 
@@ -39,6 +40,7 @@ const (
 	Stranded // kept back in an attempt that has been reopened since, so that no release passes it on
 	Penalized
 	GradebookDiffers
+	GradebookUnseen
 	Hidden
 )
 
@@ -91,18 +93,17 @@ func (b *Book) arrivalOf(s *student, it gradeplan.Item) (kind NoteKind, isNoted 
 		return Unrevealed, true
 	case s.isUnreleased(b.Live.Assignment):
 		return Unreleased, true
-	case final != nil && *final < *it.Grade.Points && b.Live.GradePenalty && isLate:
+	case !s.item.Grade.IsShown:
+		return GradebookUnseen, true
+	case final != nil && *final < *it.Grade.Points && b.Live.GradePenalty == moodle.Yes && isLate:
 		return Penalized, true
 	case final == nil || *final != *it.Grade.Points:
 		return GradebookDiffers, true
 	}
-	return Hidden, s.item.IsHidden
+	return Hidden, s.item.IsHidden == moodle.Yes
 }
 
 func (s *student) gradebookText() string {
-	if !s.hasItem {
-		return "no entry that you may see"
-	}
 	if final := s.inGradebook(); final != nil {
 		return final.String()
 	}

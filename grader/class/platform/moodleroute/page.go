@@ -46,7 +46,7 @@ func (b *Book) uploadPage(ctx context.Context, w Write) (draft, error) {
 }
 
 func (b *Book) makeDraft(ctx context.Context, w Write) (d draft, err error) {
-	if err := b.readStatuses(ctx, w.students); err != nil {
+	if err := b.reread(ctx, w.students); err != nil {
 		return d, err
 	}
 	d.listed = w.students[0].feedbackFiles(w.attempt)

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"isrgrade/grader/class/platform/gradeplan"
+	"isrgrade/grader/class/platform/moodle"
 	"isrgrade/grader/class/platform/planreport"
 	"isrgrade/grader/class/record/refusal"
 	"isrgrade/grader/class/record/students"
@@ -31,10 +32,11 @@ func (r Result) HasArrived() bool {
 
 // Plan makes the plan for the grades as they were last read. It does no I/O. An error is a *refusal.Error.
 func (b *Book) Plan(class gradeplan.ClassWork, history gradeplan.History, choices gradeplan.Choices) (Result, error) {
+	b.findWhoMayHandIn()
 	a := b.Live.Assignment
 	assignment := gradeplan.Assignment{Max: *pointsOf(a.MaxGrade, true)}
 	assignment.Features = gradeplan.Features{
-		ShowsWork: true, ShowsLockedGrades: true, HidesPenalty: a.GradePenalty, EnforcesMax: true,
+		ShowsWork: true, ShowsLockedGrades: true, HidesPenalty: a.GradePenalty == moodle.Yes, EnforcesMax: true,
 	}
 	terms := planreport.Terms{
 		Place: "Moodle", Platform: "Moodle", Cell: "grade", NoStudent: "no student in Moodle matches",

@@ -26,6 +26,7 @@ type Write struct {
 	InGradebook []*result.Points
 
 	students []*student
+	bases    []basis // what the plan has seen of each
 	attempt  int
 }
 
@@ -38,6 +39,9 @@ func (b *Book) schedule(r *Result) {
 			all.Items = append(all.Items, r.Plan.Items[at])
 		}
 		b.scheduleUnit(r, all)
+	}
+	for at, w := range r.Writes {
+		r.Writes[at].bases = b.basesOf(w.students)
 	}
 }
 
@@ -133,15 +137,15 @@ func (b *Book) forNewestAttempt(w Write) Write {
 
 // opensAttempt reports whether saving the form of the newest attempt may open another one.
 func opensAttempt(a moodle.Assignment, attempt int, grade result.Points) bool {
-	if a.MaxAttempts >= 0 && attempt+1 >= a.MaxAttempts {
+	if a.MaxAttempts > 0 && attempt+1 >= a.MaxAttempts {
 		return false
 	}
 	if a.AttemptReopenMethod != "untilpass" {
-		return a.AttemptReopenMethod == "automatic"
+		return a.AttemptReopenMethod == "automatic" || a.AttemptReopenMethod == ""
 	}
 	pass, err := strconv.ParseFloat(strings.Replace(a.GradeToPass, ",", ".", 1), 64)
 	// A late penalty may take the grade below the mark.
-	return err != nil || pass > 0 && (grade < *pointsOf(pass, true) || a.GradePenalty)
+	return err != nil || pass > 0 && (grade < *pointsOf(pass, true) || a.GradePenalty != moodle.No)
 }
 
 // pageAlone returns the write of a changed page beside a grade that is the final score. It has no page if there is none

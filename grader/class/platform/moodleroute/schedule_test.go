@@ -21,6 +21,7 @@ func TestWhenAGradeMayOpenAnAttempt(t *testing.T) {
 		{"the teacher opens them", "manual", "", 3, false, false},
 		{"Moodle does", "automatic", "", 3, false, true},
 		{"without a limit", "automatic", "", -1, false, true},
+		{"Moodle tells neither setting", "", "", 0, false, true},
 		{"this is the last one", "automatic", "", 1, false, false},
 		{"the grade passes", "untilpass", "80,00", 3, false, false},
 		{"it fails", "untilpass", "80.50", 3, false, true},
@@ -30,7 +31,10 @@ func TestWhenAGradeMayOpenAnAttempt(t *testing.T) {
 	} {
 		a := moodle.Assignment{
 			AttemptReopenMethod: test.method, GradeToPass: test.pass, MaxAttempts: test.attempts,
-			GradePenalty: test.hasPenalty,
+			GradePenalty: moodle.No,
+		}
+		if test.hasPenalty {
+			a.GradePenalty = moodle.Yes
 		}
 		if got := opensAttempt(a, 0, *points(80)); got != test.want {
 			t.Errorf("%s: got %t", test.situation, got)
@@ -211,8 +215,7 @@ func TestWhatDropsAWriteThatWasPlanned(t *testing.T) {
 		{"that does not matter to a page", reopened, nil, false},
 	} {
 		b := bookOf(moodle.Assignment{}, test.now.student(t))
-		items := []gradeplan.Item{{Student: planned.student(t).forPlan(b.Live.Assignment)}}
-		w := Write{Items: items, Grade: test.grade, students: b.students}
+		w := Write{bases: b.basesOf([]*student{planned.student(t)}), Grade: test.grade, students: b.students}
 		if got := b.isOutdated(w, draft{}); got != test.want {
 			t.Errorf("%s: got %t", test.situation, got)
 		}

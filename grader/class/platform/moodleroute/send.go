@@ -9,6 +9,7 @@ import (
 
 	"isrgrade/grader/class/platform/moodle"
 	"isrgrade/grader/class/record/uploaded"
+	"isrgrade/grader/result"
 )
 
 // maxTries is how often a write is made if the connection fails, and a read then shows that it has not arrived.
@@ -50,8 +51,9 @@ func (b *Book) sendInOrder(ctx context.Context, w Write, sent *Sent) error {
 	}
 	w.Grade, w.Page = nil, page
 	w.Items = slices.Clone(w.Items)
-	for i, s := range w.students {
-		w.Items[i].Student, w.Items[i].Write = s.forPlan(b.Live.Assignment), nil
+	w.bases = b.basesOf(w.students)
+	for i := range w.Items {
+		w.Items[i].Write = nil
 	}
 	_, err := b.send(ctx, w, sent)
 	return err
@@ -94,18 +96,13 @@ func (b *Book) failToSave(w Write, err error) {
 	b.fail(NotSaved, w, ": "+err.Error())
 }
 
-// isLost reports whether a request has had no answer.
-func isLost(err error) bool {
-	return errors.Is(err, moodle.ErrConnection) || errors.Is(err, moodle.ErrBadReply)
-}
-
 // prepare uploads the page, and then reads the students again. The upload takes longest, so it comes first.
 func (b *Book) prepare(ctx context.Context, w Write) (d draft, err error) {
 	if w.Page != nil {
 		d, err = b.uploadPage(ctx, w)
 	}
 	// No student sees a draft, so one whose upload was cut off can be made anew.
-	for try := 1; try < maxTries && isLost(err); try++ {
+	for try := 1; try < maxTries && moodle.IsLost(err); try++ {
 		d, err = b.uploadPage(ctx, w)
 	}
 	if err == nil {
@@ -130,16 +127,30 @@ func (b *Book) isOutdated(w Write, d draft) bool {
 	return false
 }
 
+// A basis is what Moodle says about a student, as far as a plan depends on it.
+type basis struct {
+	work                 string
+	submitted            moodle.Flag
+	grade, inGradebook   *result.Points
+	isLocked, isDueKnown bool
+	due, extension       time.Time
+}
+
+func (b *Book) basesOf(all []*student) (bases []basis) {
+	for _, s := range all {
+		_, grade := s.gradedAttempt(b.Live.Assignment)
+		bases = append(bases, basis{
+			work: s.Work.Version(), submitted: s.HasSubmitted(), grade: grade, inGradebook: s.inGradebook(),
+			isLocked: s.isLocked(), isDueKnown: s.isDueKnown, due: s.due, extension: s.Extension,
+		})
+	}
+	return bases
+}
+
 // hasChanged reports whether the students are no longer as the plan has seen them.
 func (b *Book) hasChanged(w Write) bool {
-	for i, s := range w.students {
-		now, planned := s.forPlan(b.Live.Assignment), w.Items[i].Student
-		now.Ref = planned.Ref
-		if !reflect.DeepEqual(now, planned) || w.Grade != nil && s.Newest.Attempt != w.attempt {
-			return true
-		}
-	}
-	return false
+	isReopened := func(s *student) bool { return w.Grade != nil && s.Newest.Attempt != w.attempt }
+	return !reflect.DeepEqual(b.basesOf(w.students), w.bases) || slices.ContainsFunc(w.students, isReopened)
 }
 
 // write saves the form, reads it back, and records both. It returns nil if the write has arrived, even without a reply.
@@ -154,7 +165,7 @@ func (b *Book) write(ctx context.Context, w Write, d draft) error {
 		}
 	}
 	writeErr := b.Client.SubmitGradingForm(ctx, b.Live.Assignment, form)
-	if writeErr != nil && !isLost(writeErr) {
+	if writeErr != nil && !moodle.IsLost(writeErr) {
 		return writeErr
 	}
 	if err := b.reread(ctx, w.students); err != nil {

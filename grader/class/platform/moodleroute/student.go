@@ -22,7 +22,11 @@ type student struct {
 	record    moodle.Grade // that of the newest attempt, which may have only feedback
 	hasRecord bool
 	item      moodle.GradebookItem
-	hasItem   bool
+	// due is the student's own date, or zero for none. It is read for a student without work, and for all unless
+	// Moodle is known to have no penalty.
+	due        time.Time
+	isDueKnown bool
+	dueRefusal error
 	// whyNoZero says why a due date forbids a zero, or is "". whyNoOwnZero leaves out those of the other members.
 	whyNoZero, whyNoOwnZero string
 }
@@ -42,7 +46,7 @@ func (s *student) setRecord(grades ...moodle.Grade) {
 func (s *student) label() string { return s.person.Person().Label() }
 
 func (s *student) isLocked() bool {
-	return s.item.IsLocked || s.item.IsItemLocked || s.item.IsOverridden
+	return s.item.IsLocked == moodle.Yes || s.item.IsItemLocked == moodle.Yes || s.item.IsOverridden == moodle.Yes
 }
 
 // isUnreleased reports whether a marking workflow keeps the student's grade and feedback back.
@@ -61,7 +65,7 @@ func (s *student) gradedAttempt(a moodle.Assignment) (attempt int, grade *result
 	if grade = pointsOf(s.record.Points()); grade != nil || s.Newest.HasWork() {
 		return s.Newest.Attempt, grade
 	}
-	if s.hasItem && s.item.Grade == nil && !a.IsBlind() && !s.isUnreleased(a) {
+	if s.item.Grade.IsEmpty() && !a.IsBlind() && !s.isUnreleased(a) {
 		return s.Newest.Attempt, nil
 	}
 	attempt = s.Work.Attempt
@@ -73,12 +77,12 @@ func (s *student) gradedAttempt(a moodle.Assignment) (attempt int, grade *result
 	return attempt, grade
 }
 
-// inGradebook returns the final grade, or nil.
+// inGradebook returns the final grade, or nil if there is none, or if it is not shown.
 func (s *student) inGradebook() *result.Points {
-	if s.item.Grade == nil {
+	if s.item.Grade.Value == nil {
 		return nil
 	}
-	return pointsOf(*s.item.Grade, true)
+	return pointsOf(*s.item.Grade.Value, true)
 }
 
 func pointsOf(grade float64, isSet bool) *result.Points {

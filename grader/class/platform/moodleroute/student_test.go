@@ -49,13 +49,16 @@ func (r record) student(t *testing.T) *student {
 		status.Newest.Submission.Attempt = number
 		status.Newest.Grade = moodle.Grade{UserID: 5, Attempt: number, Text: a.grade}
 	}
-	s := &student{Student: moodle.Student{UserID: 5}.With(status), hasItem: !r.hidesItem}
+	s := &student{Student: moodle.Student{UserID: 5}.With(status)}
+	s.item.Grade.IsShown = !r.hidesItem
 	s.person.Keys = []string{"u5"}
 	s.setRecord(status.Newest.Grade)
 	if final, err := strconv.ParseFloat(r.gradebook, 64); err == nil {
-		s.item.Grade = &final
+		s.item.Grade.Value = &final
 	}
-	s.item.IsOverridden = r.isOverridden
+	if r.isOverridden {
+		s.item.IsOverridden = moodle.Yes
+	}
 	return s
 }
 
@@ -146,11 +149,11 @@ func TestWhenWorkHasChangedSinceItWasGraded(t *testing.T) {
 }
 
 func TestTheGradebookHasTheGradeOfALockedStudent(t *testing.T) {
-	final := 60.0
+	final := moodle.Cell{IsShown: true, Value: new(60.0)}
 	for situation, item := range map[string]moodle.GradebookItem{
-		"overridden":     {Grade: &final, IsOverridden: true},
-		"locked":         {Grade: &final, IsLocked: true},
-		"locked for all": {Grade: &final, IsItemLocked: true},
+		"overridden":     {Grade: final, IsOverridden: moodle.Yes},
+		"locked":         {Grade: final, IsLocked: moodle.Yes},
+		"locked for all": {Grade: final, IsItemLocked: moodle.Yes},
 	} {
 		s := record{attempts: []attempt{{withFile, "80"}}}.student(t)
 		s.item = item
@@ -189,7 +192,7 @@ func TestWhatIsSaidAboutTheGradebook(t *testing.T) {
 	graded, missing := []attempt{{withFile, "80"}}, []attempt{{noWork, "80"}}
 	reopened := []attempt{{withFile, "80"}, {noWork, ""}}
 	blind, workflow := moodle.Assignment{BlindMarking: true}, moodle.Assignment{MarkingWorkflow: true}
-	penalty, plain := moodle.Assignment{GradePenalty: true}, moodle.Assignment{}
+	penalty, plain := moodle.Assignment{GradePenalty: moodle.Yes}, moodle.Assignment{}
 	for _, test := range []struct {
 		situation string
 		settings  moodle.Assignment
@@ -209,6 +212,7 @@ func TestWhatIsSaidAboutTheGradebook(t *testing.T) {
 		{"late work has lost nothing", penalty, record{attempts: graded, gradebook: "80"}, "late", none},
 		{"late work has no grade there", penalty, record{attempts: graded}, "late", GradebookDiffers},
 		{"less for work in time", penalty, record{attempts: graded, gradebook: "70"}, "", GradebookDiffers},
+		{"the course hides it", plain, record{attempts: graded, hidesItem: true}, "", GradebookUnseen},
 		{"less without a penalty", plain, record{attempts: graded, gradebook: "70"}, "late", GradebookDiffers},
 	} {
 		s := test.given.student(t)
