@@ -48,7 +48,7 @@ func (p *pipeline) assemble(found stepResults) result.Result {
 	r.IsSelection = !p.runsAllCases()
 	r.Risks = p.courseRisks(r, found.prepared)
 	r.Notes = slices.Concat(r.Notes, found.mismatch.notes, found.prepared.Notes, lineEndNote(r), longTypeNote(r, runtime.GOOS))
-	r.Notes = slices.Concat(found.olderTools, r.Notes)
+	r = withOlderTools(r, found.olderTools)
 	r.Locations = relativeToSubmission(found.located.locations, found.prepared, found.choice.Part)
 	r.SearchNote = found.located.note
 	r.SearchTimedOut = found.located.timedOut

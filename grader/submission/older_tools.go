@@ -25,6 +25,17 @@ func (p *pipeline) olderToolNotes(ctx context.Context, r result.Result, prepared
 	return notes
 }
 
+// withOlderTools adds the notes of [pipeline.olderToolNotes] to a result.
+func withOlderTools(r result.Result, notes []string) result.Result {
+	hasStarted := slices.ContainsFunc(r.Cases, func(c result.CaseResult) bool {
+		hasPrinted := c.Verdict == result.WrongAnswer && (c.Line > 1 || c.Actual != "")
+		return !c.Hidden && (hasPrinted || c.Verdict == result.Accepted)
+	})
+	r.OlderTool = notes != nil && r.Score == 0 && !hasStarted
+	r.Notes = slices.Concat(notes, r.Notes)
+	return r
+}
+
 // mayNeedNewerTool reports whether a program does not build, passes no case, or crashes, as one does when it reaches a
 // function that its runtime lacks. Students read the note, so hidden cases do not count.
 func mayNeedNewerTool(r result.Result) bool {

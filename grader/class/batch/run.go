@@ -29,7 +29,7 @@ type Plan struct {
 	// PersistentShow takes the place of a Show that reveals hidden cases once the run is over. If it is "", Show lasts.
 	PersistentShow result.Show
 
-	Regrade bool // also grade those whose result is up to date; see also [OtherAssignmentError]
+	Regrade bool // also grade those whose result is up to date
 	Jobs    int  // the number of submissions to grade concurrently
 	// Settings holds the options of Grading in an encoding that the caller chooses. It is stored in the output folder,
 	// and [session.StoredState.Settings] returns it to a later run.
@@ -87,7 +87,7 @@ func (e *InterruptedError) Unwrap() error { return e.Err }
 
 // Run grades the submissions that have no current result, and writes the reports. Errors are
 // *InterruptedError, *refusal.Error, *BusyError, *OutputError, *UnknownIDError, *OtherTrackError,
-// *OtherExerciseError, *OtherAssignmentError, *NewerError, *ReportsError, or internal.
+// *OtherExerciseError, *session.OtherAssignmentError, *NewerError, *ReportsError, or internal.
 // An error that affects only one submission is in its result.
 func Run(ctx context.Context, plan Plan) (done session.Report, err error) {
 	if err := pages.CheckFeedback(plan.Feedback, collect.ToStored(plan.Submissions), plan.Folder); err != nil {
@@ -129,6 +129,7 @@ func runBatch(ctx context.Context, plan Plan, w *folder.Writer) (session.Report,
 	done, err := u.Write(m)
 	done.Graded = b.graded
 	done.Kept = b.work.kept
+	done.OlderTools = b.work.olderTools
 	done.Uncleaned = errors.Join(b.cleanupErrors...)
 	return done, err
 }

@@ -3,7 +3,9 @@ package batch
 import (
 	"context"
 	"fmt"
+	"maps"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -11,6 +13,7 @@ import (
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/result"
 	"isrgrade/runner/toolchain"
+	"isrgrade/runner/toolchain/versions"
 )
 
 // This file decides which compilers and interpreters a result depends on.
@@ -55,4 +58,20 @@ func languagesUsed(staged intake.Staged, r result.Result) []string {
 		used = append(used, "C++")
 	}
 	return append(used, r.Language)
+}
+
+var quoted = regexp.MustCompile(`"(?:[^"\\]|\\.)*"`)
+
+// becameOlder returns the languages of before that now have a tool with a lower version.
+func becameOlder(before, now journal.Versions) (older journal.Versions) {
+	current := maps.Collect(now.All)
+	for language, tools := range before.All {
+		was, is := quoted.FindAllString(tools, -1), quoted.FindAllString(current[language], -1)
+		for i := range min(len(was), len(is)) {
+			if versions.IsDowngrade(strings.Trim(was[i], `"`), strings.Trim(is[i], `"`)) {
+				older = older.With(language, tools)
+			}
+		}
+	}
+	return older
 }

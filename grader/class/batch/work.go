@@ -52,6 +52,7 @@ type task struct {
 type work struct {
 	tasks       []task   // one for each candidate
 	toolChanges []string // the changes of a compiler or interpreter that outdate a result
+	olderTools  []string // the changes to an older one, which outdate none
 	kept        int      // how many results of another build are kept
 	// mixedStagesID is set if the run must be refused, because new results would stand beside this kept one, which
 	// has other stages.
@@ -104,9 +105,15 @@ func (w *work) addCurrent(c candidate, settings workSettings) {
 	w.tasks = append(w.tasks, t)
 }
 
-// checkTools reports whether the tools that a stored result depends on are unchanged, and otherwise records the change.
+// checkTools reports whether a stored result is valid with this run's tools, and records any change. An older tool, such
+// as cron's PATH may lead to, leaves it valid, because that tool may reject a right program.
 func (w *work) checkTools(stored journal.Key, settings workSettings) bool {
-	change := stored.Versions.Or(settings.lastTools).ChangeTo(settings.tools)
+	used := stored.Versions.Or(settings.lastTools)
+	if change := becameOlder(used, settings.tools).ChangeTo(settings.tools); change != "" {
+		w.olderTools = lists.AppendNew(w.olderTools, change)
+		return true
+	}
+	change := used.ChangeTo(settings.tools)
 	if change != "" {
 		w.toolChanges = lists.AppendNew(w.toolChanges, change)
 	}

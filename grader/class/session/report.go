@@ -31,6 +31,8 @@ type Report struct {
 	Graded  int      // the number of submissions that this run graded
 	Left    int      // the number of submissions left ungraded because of Plan.Only
 	Kept    int      // the number of results of another build of isrgrade, which were not regraded
+	// OlderTools describes each change to an older compiler or interpreter, despite which results were kept.
+	OlderTools []string
 	// Feedback is the platform for which FeedbackFile was written, or "".
 	Feedback pages.Platform
 	// ChangedPages counts the pages in FeedbackFile that its last version lacked, or had with other content.

@@ -75,6 +75,18 @@ func Parse(name, line string) (Release, bool) {
 // IsOlder reports whether r is older than the listed release of the same name.
 func (r Release) IsOlder() bool { return Compare(r.Version, Listed(r.Name).Version) < 0 }
 
+// IsDowngrade reports whether the version in a tool's line is lower now than it was before. It reports false if
+// either line has no version.
+func IsDowngrade(before, now string) bool {
+	for _, name := range []string{"GCC", "any other tool"} {
+		was, hadVersion := Parse(name, before)
+		if is, hasVersion := Parse(name, now); hadVersion && hasVersion {
+			return Compare(is.Version, was.Version) < 0
+		}
+	}
+	return false
+}
+
 // Compare compares two versions number by number. The result is negative if a is older.
 func Compare(a, b string) int { return slices.Compare(numbers(a), numbers(b)) }
 

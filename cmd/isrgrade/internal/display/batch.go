@@ -160,8 +160,13 @@ func writeMerge(w io.Writer, result session.Report) {
 	}
 }
 
-// writeKept writes how many results were reused although a different build of isrgrade produced them.
+// writeKept writes how many results were reused although a different build of isrgrade produced them, and which
+// newer tools did.
 func writeKept(w io.Writer, result session.Report) {
+	for _, change := range result.OlderTools {
+		const text = "kept the results of a tool that has become older: %s; check PATH, or grade again with --regrade\n"
+		fmt.Fprintf(w, text, textfmt.Visible(change))
+	}
 	if result.Kept == 0 {
 		return
 	}
