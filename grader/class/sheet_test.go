@@ -24,6 +24,7 @@ import (
 	"isrgrade/grader/class/record/refusal"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/session"
 	"isrgrade/grader/class/store/folder"
 	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/result"
@@ -57,8 +58,8 @@ func (m *platformModel) batch(r *rapid.T, only ...string) {
 	plan := m.plan(r)
 	plan.Only = only
 	done, err := batch.Run(r.Context(), plan)
-	if errors.As(err, new(*batch.OtherAssignmentError)) { // Everybody has handed in again, and the instructor says so.
-		plan.Regrade = true
+	if errors.As(err, new(*session.OtherAssignmentError)) { // Everybody has handed in again, and the instructor says so.
+		acceptNewWork(r, plan.Out)
 		done, err = batch.Run(r.Context(), plan)
 	}
 	if err != nil {

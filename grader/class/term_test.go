@@ -17,6 +17,7 @@ import (
 	"isrgrade/grader/class/platform/sheetroute"
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/refusal"
+	"isrgrade/grader/class/session"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
 )
@@ -123,8 +124,8 @@ func (m *termModel) batch(sheet, files snapshot, overLast bool) {
 	plan.Students = roster
 	plan.Roster = roster.Join(found.Submissions)
 	_, err = batch.Run(m.Context(), plan)
-	if errors.As(err, new(*batch.OtherAssignmentError)) { // Everybody has handed in again, and the instructor says so.
-		plan.Regrade = true
+	if errors.As(err, new(*session.OtherAssignmentError)) { // Everybody has handed in again, and the instructor says so.
+		acceptNewWork(m, plan.Out)
 		_, err = batch.Run(m.Context(), plan)
 	}
 	m.must(err)
@@ -140,7 +141,7 @@ func (m *termModel) nextAssignment() {
 		return m.class.file("results.csv") + m.class.file("state/facts.json") + m.class.file("state/journal.jsonl")
 	}
 	before := state()
-	if _, err := m.class.tryRun(m.Context()); !errors.As(err, new(*batch.OtherAssignmentError)) || state() != before {
+	if _, err := m.class.tryRun(m.Context()); !errors.As(err, new(*session.OtherAssignmentError)) || state() != before {
 		m.Fatalf("the next assignment ends with %v, or has changed the output folder", err)
 	}
 }

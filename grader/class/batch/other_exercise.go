@@ -160,7 +160,7 @@ func HandedInSettings(ctx context.Context, plan Plan) []*result.FolderSettings {
 // IsOtherExercise reports whether an error of [Run] says that the work is for another exercise or assignment.
 func IsOtherExercise(err error) bool {
 	// Without a new seed, the work may as well be resubmissions, whose authors must be held.
-	if other, ok := errors.AsType[*OtherAssignmentError](err); ok {
+	if other, ok := errors.AsType[*session.OtherAssignmentError](err); ok {
 		return other.HasOtherSeed
 	}
 	return errors.As(err, new(*OtherExerciseError)) || errors.As(err, new(*manifest.OtherTrackError))

@@ -24,7 +24,7 @@ import (
 // the folder that was graded last. If show is not "", it replaces that folder's setting for how much the reports reveal of
 // hidden cases; a level that reveals their input holds only until the reports are written again.
 // The error is a *refusal.Error if a shard is missing, repeated or unfinished, or if the shards were graded with
-// different settings.
+// different settings. It may also be a *session.OtherAssignmentError.
 func Run(folders []string, out string, show result.Show, tracks report.Tracks) (done session.Report, err error) {
 	var sources []*combine.Source
 	for _, path := range folders {
@@ -80,9 +80,30 @@ func mergeInto(w *folder.Writer, classes []combine.FolderSet, tracks report.Trac
 		if err := merged.Add(class); err != nil {
 			return nil, nil, err
 		}
+		if err := checkAssignment(u.Session, class); err != nil {
+			return nil, nil, err
+		}
 	}
 	u.Session = afterMerge(u.Session, merged)
 	return u, merged, nil
+}
+
+// checkAssignment refuses the results of a class that batch would take for another assignment.
+func checkAssignment(s *session.Session, class combine.FolderSet) error {
+	files := map[string]string{}
+	for _, source := range class {
+		for _, student := range source.Run.Submissions {
+			if source.Run.Shard.Has(student.ID) && !student.IsAbsent() {
+				files[student.ID] = source.Journal.ByID[student.ID].Key.Content
+			}
+		}
+	}
+	theirs := class[0].Run
+	if !theirs.IsFromMoodle { // The address is then only that of an earlier run.
+		theirs.Moodle = ""
+	}
+	stated := manifest.Stated{LastValues: s.Previous.Values, Values: theirs.Values}
+	return s.CheckAssignment(files, theirs.Moodle, stated.ChangesSeed())
 }
 
 // afterMerge returns a session for the same output folder, with the merged students, settings and decisions.

@@ -19,6 +19,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/cmd/isrgrade/internal/exit"
+	"isrgrade/cmd/isrgrade/internal/export"
 	"isrgrade/cmd/isrgrade/internal/moodlelogin"
 	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/setup"
@@ -117,8 +118,9 @@ func grade(c *console.Console, ctx *cli.Context, cfg config.Config, plan batch.P
 	if other, ok := errors.AsType[*batch.OtherExerciseError](err); ok {
 		return askWhichExercise(ctx, cfg, other)
 	}
-	if other, ok := errors.AsType[*batch.OtherAssignmentError](err); ok {
-		return askWhichAssignment(ctx, other)
+	if other, ok := errors.AsType[*session.OtherAssignmentError](err); ok {
+		inNewFolder := command(ctx, map[string]string{"output": export.UnusedName(other.Out)}, "only")
+		return exit.AskWhichAssignment(other, "nothing is graded", inNewFolder)
 	}
 	if other, ok := errors.AsType[*manifest.OtherTrackError](err); ok && !ctx.IsSet("track") &&
 		slices.Contains(setup.LastFlags(session.LoadState(plan.Out)), "track") {

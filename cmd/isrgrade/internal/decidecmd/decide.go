@@ -20,6 +20,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class/decide"
 	"isrgrade/grader/class/session"
+	"isrgrade/grader/class/store/folder"
 	"isrgrade/grader/result"
 	"isrgrade/internal/suggest"
 )
@@ -33,7 +34,8 @@ func New(c *console.Console) *cli.Command {
 		Description: "OUT is the output folder of isrgrade batch. An ID is a submission's id, or a student's name, login or " +
 			"email address. A decision is stored in OUT and takes effect at once. Each flag sets one part of the student's " +
 			"decision and keeps the others, but --points replaces a deduction. Without a flag, the command prints " +
-			"the student's history. Without an ID, it lists the open entries and all decisions.\n\n" +
+			"the student's history. Without an ID, it lists the open entries and all decisions. " +
+			"--accept without an ID accepts the resubmissions that batch or merge took for another assignment.\n\n" +
 			"Example: isrgrade decide graded ada --accept\n" +
 			"         isrgrade decide graded ada --deduct 10% --note late",
 		Flags: []cli.Flag{
@@ -54,6 +56,11 @@ func run(c *console.Console, ctx *cli.Context) error {
 	// Remove a "--" that follows the output folder. The flag parser drops a "--" only if it precedes all arguments.
 	if at := slices.Index(args, "--"); at > 0 && at < len(args)-1 {
 		args = slices.Delete(args, at, at+1)
+	}
+	if len(args) == 1 && ctx.Bool("accept") && len(ctx.LocalFlagNames()) == 1 {
+		if work := folder.Folder(args[0]).NewWork(); work.Digests != nil && !work.IsAccepted {
+			return acceptNewWork(c, folder.Folder(args[0]), work)
+		}
 	}
 	if len(args) == 0 || len(args) == 1 && len(ctx.LocalFlagNames()) > 0 {
 		return usage.Errorf("give the output folder and a student, as in: %s",
@@ -79,6 +86,17 @@ func run(c *console.Console, ctx *cli.Context) error {
 		return exit.ClassError(err)
 	}
 	return c.Print(func(w io.Writer) { display.Effects(w, out, request.Adjustment.Note, effects, done) })
+}
+
+// acceptNewWork records that the work that batch or merge has refused belongs to the folder's assignment.
+func acceptNewWork(c *console.Console, out folder.Folder, work folder.NewWork) error {
+	work.IsAccepted = true
+	if err := out.WriteNewWork(work); err != nil {
+		return err
+	}
+	const text = "The %d submissions that were refused now count as work for this assignment. " +
+		"Next, repeat the batch or merge.\n"
+	return c.Print(func(w io.Writer) { fmt.Fprintf(w, text, len(work.Digests)) })
 }
 
 // showDecisions prints the history of the named students or, if there are none, the decisions of the whole class.

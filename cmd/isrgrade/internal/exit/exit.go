@@ -15,6 +15,7 @@ import (
 	"isrgrade/grader/class/store/folder"
 	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/result"
+	"isrgrade/internal/suggest"
 	"isrgrade/internal/textfmt"
 	"isrgrade/reference"
 	"isrgrade/runner/toolchain"
@@ -90,6 +91,16 @@ func ClassError(err error) error {
 	default:
 		return err
 	}
+}
+
+// AskWhichAssignment adds to the error its outcome and both ways on. The argument inNewFolder is the refused command
+// with another output folder.
+func AskWhichAssignment(other *session.OtherAssignmentError, outcome, inNewFolder string) error {
+	const text = "%w; %s\n  for another assignment, use a new folder: %s\n" +
+		"  if these are resubmissions, whose scores are to replace the written grades, " +
+		"accept them and then repeat this command: %s"
+	accept := textfmt.Visible(suggest.Command("decide %s --accept", other.Out))
+	return usage.Errorf(text, other, outcome, inNewFolder, accept)
 }
 
 // ClassVerdict returns the error that determines the exit status after grading a class. A failure of the

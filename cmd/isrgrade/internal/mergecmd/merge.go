@@ -3,6 +3,7 @@ package mergecmd
 
 import (
 	"cmp"
+	"errors"
 	"io"
 	"path/filepath"
 	"slices"
@@ -13,6 +14,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/cmd/isrgrade/internal/exit"
+	"isrgrade/cmd/isrgrade/internal/export"
 	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
@@ -60,6 +62,10 @@ func run(c *console.Console, ctx *cli.Context) error {
 	}
 	defer c.DelayExit()() // Ctrl-C waits for this function to return
 	result, err := merge.Run(ctx.Args().Slice(), ctx.String("output"), show, config.FindTrack)
+	if other, ok := errors.AsType[*session.OtherAssignmentError](err); ok {
+		inNewFolder := suggest.Command("merge %s -o %s", ctx.Args().Slice(), export.UnusedName(other.Out))
+		return exit.AskWhichAssignment(other, "nothing is merged", inNewFolder)
+	}
 	if err != nil {
 		return exit.ClassError(err)
 	}
