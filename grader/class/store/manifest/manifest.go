@@ -19,7 +19,7 @@ import (
 // lose something that this one stores.
 const (
 	SchemaPrefix = "isrgrade-run/"
-	SchemaNumber = 16
+	SchemaNumber = 17
 )
 
 // Manifest describes a run. It has enough information to write the reports from the journal (the file
