@@ -118,7 +118,7 @@ func (l *List) withIDColumn(at int) (*List, *inputfile.Error) {
 
 // addRows finds the students in the rows, once the columns are known.
 func (l *List) addRows() *inputfile.Error {
-	l.Rows = l.rowsWithoutSums()
+	l.Rows = l.withoutEarlierAttempts(l.rowsWithoutSums())
 	for _, row := range l.Rows {
 		if problem := l.add(row); problem != nil {
 			return problem
