@@ -40,28 +40,36 @@ func TestIntegrationDocumentsShowTheHelpOfEachCommand(t *testing.T) {
 	var add func(path []string, commands []*cli.Command)
 	add = func(path []string, commands []*cli.Command) {
 		help := processors.ReplaceAllString(call(t, slices.Concat(path[1:], []string{"--help"})...).out, "${1}by processors")
-		page += fmt.Sprintf("\n## %s\n\n```text\n%s\n```\n", strings.Join(path, " "), strings.TrimSpace(help))
+		page += fmt.Sprintf("\n## %s\n\n```text\n%s\n```\n", strings.Join(path, " "), withoutRepeats(help))
 		for _, command := range commands {
 			add(slices.Concat(path, []string{command.Name}), command.VisibleCommands())
 		}
 	}
 	add([]string{"isrgrade"}, rootcmd.New(&console.Console{}).VisibleCommands())
 	page, shared := cutSharedOptions(page)
-	const head = "# Commands\n\nThis is what `--help` prints for each command, except that the " +
-		"[shared options](#shared-options) are described once,\nat the end. `make golden` writes this page.\n"
+	const head = "# Commands\n\nThis is what `--help` prints for each command, without its repeats. An option that has " +
+		"no description is one of the\n[shared options](#shared-options). `make golden` writes this page.\n"
 	checkGenerated(t, "docs/reference/commands.md", head+page+"\n## Shared options\n\n```text\n"+shared+"```\n")
+}
+
+// repeatedHelp matches what the help of the parent command says already, and what is the same for all commands.
+var repeatedHelp = regexp.MustCompile(`(?m)^(NAME|CATEGORY|VERSION):\n(.+\n)+\n|^(USAGE|DESCRIPTION):\n|` +
+	` \[command options\]|^(OPTIONS:\n)?   --help, -h\n( +show help\n)?`)
+
+func withoutRepeats(help string) string {
+	return strings.Trim(repeatedHelp.ReplaceAllString(help, ""), "\n")
 }
 
 // optionHelp matches the line that names an option, and the description below it.
 var optionHelp = regexp.MustCompile(`(?m)^(   (--\S+).*\n)(?: {9}.*\n)+`)
 
-// cutSharedOptions removes the descriptions that at least four commands of the page have, and returns them apart. An
+// cutSharedOptions removes the descriptions that several commands of the page have, and returns them apart. An
 // option with several such descriptions loses only the first, so that its name stays unambiguous.
 func cutSharedOptions(page string) (rest, shared string) {
 	isShared := map[string]bool{}
 	for _, match := range optionHelp.FindAllStringSubmatch(page, -1) {
 		help, firstLine, name := match[0], match[1], match[2]
-		if isShared[name] || strings.Count(page, help) < 4 {
+		if isShared[name] || strings.Count(page, help) < 2 {
 			continue
 		}
 		isShared[name] = true
