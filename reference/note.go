@@ -27,7 +27,8 @@ const (
 	ShrinkTopic         // a follower leaves the ISR, or stays
 	JoinTopic           // a follower joins the ISR, or stays out
 	HWTopic
-	WritesTopic // writes are accepted or refused
+	WritesTopic  // writes are accepted or refused
+	ReplyHWTopic // which HW the reply to a fetch carries
 )
 
 // About sets the topic of the notes, and returns them.

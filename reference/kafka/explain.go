@@ -55,6 +55,7 @@ var explanations = map[Action]func(explainer) []reference.Note{
 	RaiseHW:          explainer.explainHW,
 	RaiseHWIfMoved:   explainer.explainHW,
 	AnswerAppends:    explainer.explainAnswered,
+	AnswerFetch:      explainer.explainReportedHW,
 	Print:            explainer.explainWrites,
 }
 
@@ -252,6 +253,14 @@ func (x explainer) explainAnswer() []reference.Note {
 
 func (x explainer) explainHW() []reference.Note {
 	return reference.About(reference.HWTopic, x.risesOrNot())
+}
+
+// explainReportedHW explains why the reply to a fetch that has raised the HW has the old one.
+func (x explainer) explainReportedHW() []reference.Note {
+	if before := x.execution.hwBefore; before != x.after.HW {
+		return reference.About(reference.ReplyHWTopic, linef("the reply carries the HW from before the fetch, %d", before))
+	}
+	return nil
 }
 
 // risesOrNot explains why the high watermark (HW) has risen. If the HW has not moved, it explains that only in two

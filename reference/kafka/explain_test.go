@@ -24,6 +24,7 @@ func TestExplainSaysWhatEachCommandChanges(t *testing.T) {
 		{Command{Kind: Respond, Time: 1502, Answer: OK}, "the controller accepted removing 6: ISR = 5, version 2"},
 		{fetch(1503, 4), "offset 4 >= HW 4 and >= the epoch's start 0: ask the controller to add 6"},
 		{Command{Kind: Append, Time: 1504, Records: 1}, "HW stays 4 (LEOs: leader 5 has 5, 6 has 4): adding 6 is pending"},
+		{fetch(1504, 5), "the reply carries the HW from before the fetch, 4"},
 		{Command{Kind: Lead, Time: 1505, Epoch: 1, Version: 3, Replicas: both, ISR: both}, "ISR = 5,6, version 3; still leader epoch 1, so no times are reset"},
 		{Command{Kind: Status, Time: 1506}, "ISR size 2 >= MIN_ISR 1: acks all is accepted"},
 	}

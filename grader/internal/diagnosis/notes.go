@@ -134,6 +134,8 @@ func (w wrongValue) followsFrom(note stepNote) bool {
 		return isOwn && (w.topic == note.Topic || w.topic == reference.OtherTopic && isLast)
 	case reference.WritesTopic:
 		return w.topic == note.Topic && isLast
+	case reference.ReplyHWTopic:
+		return w.topic == reference.HWTopic && isLast
 	}
 	return note.isImportant || w.topic == reference.OtherTopic && isLast
 }
