@@ -149,3 +149,20 @@ func (r *Reader) validate(command *reference.Command) bool {
 	r.validator.Take(command) // the validator records the command, because the validity of later ones depends on it
 	return true
 }
+
+// Try returns why a command could not follow the trace, or nil if it could. Call it after Next has returned false
+// without an error. It leaves the reader at the end of the trace, so that trying many commands is cheap.
+func (r *Reader) Try(command string) *SyntaxError {
+	trial := *r
+	trial.validator = checkOnly{r.validator}
+	trial.readLine([]byte(command))
+	if len(trial.problems) == 0 {
+		return nil
+	}
+	return trial.problems[0]
+}
+
+// checkOnly is a validator that does not record the commands that it accepts.
+type checkOnly struct{ reference.Validator }
+
+func (checkOnly) Take(*reference.Command) {}

@@ -7,7 +7,7 @@ import (
 	"io/fs"
 )
 
-//go:embed */*.md
+//go:embed */*.md pictures/failover-*.svg
 var files embed.FS
 
 // Handout returns a track's handout in Markdown. Every track must have one, docs/exercises/<track>.md.

@@ -27,6 +27,7 @@ type request struct {
 	Track    string      `json:"track"`
 	Trace    string      `json:"trace"`
 	Mistakes []string    `json:"mistakes"`
+	From     int         `json:"from"`   // how many steps of the trace the page has already
 	Time     json.Number `json:"time"`   // ms; the page sends a string, because its numbers are not exact beyond 2^53
 	Number   json.Number `json:"number"` // for the buttons that take a number
 	Seed     uint64      `json:"seed"`
@@ -69,7 +70,7 @@ func (d *Desk) answer(req *request) (any, error) {
 	case "track":
 		return describeTrack(track)
 	case "play":
-		return Play(track, req.Trace, req.Mistakes), nil
+		return playFrom(track, req.Trace, req.Mistakes, req.From), nil
 	case "differ":
 		return differingExample(track, req.Mistakes)
 	case "buttons":

@@ -29,6 +29,29 @@ func TestEveryRequestGetsAJSONResponse(t *testing.T) {
 	}
 }
 
+func TestARequestForTheLastStepsGetsTheEndOfTheWholeSession(t *testing.T) {
+	desk := play.NewDesk(tracks.All())
+	for _, track := range tracks.All() {
+		builtIn, err := track.BuiltIn()
+		if err != nil {
+			t.Fatal(err)
+		}
+		text, names := string(builtIn[len(builtIn)/2].Trace.Input()), []string{track.Names()[0].ID}
+		whole := play.Play(&track, text, names)
+		for from := range len(whole.Steps) + 1 {
+			end := whole
+			end.Steps = whole.Steps[from:]
+			want, _ := json.Marshal(end)
+			request, _ := json.Marshal(map[string]any{
+				"op": "play", "track": track.ID, "trace": text, "mistakes": names, "from": from,
+			})
+			if got := desk.Answer(request); string(got) != string(want) {
+				t.Fatalf("%s from step %d: got\n%s\nwant\n%s", track.ID, from, got, want)
+			}
+		}
+	}
+}
+
 func FuzzAnyQuestionGetsAnAnswerInJSON(f *testing.F) {
 	f.Add(`{"op":"play","track":"isr","trace":"LAG_MAX 1\nMIN_ISR 1\nREPLICAS 5\nt=0 STATUS\n","mistakes":["never-shrinks"]}`)
 	f.Add(`{"op":"judge","track":"isr","answers":[{"question":"0","text":"x"}]}`)

@@ -1,6 +1,7 @@
 package play
 
 import (
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -25,6 +26,8 @@ type Group struct {
 type Press struct {
 	Label string `json:"label"`
 	Line  string `json:"line"`
+	// Problem says why the command is not valid with the user's number, or is "". Line is then empty.
+	Problem string `json:"problem,omitempty"`
 }
 
 // noBroker takes the place of a broker's index in the group for the whole partition.
@@ -34,11 +37,10 @@ const noBroker = -1
 // The first group is for the partition as a whole, and one group for each broker follows. Buttons
 // returns no groups if the trace is invalid. The user's number takes the place of {number}; see [cases.Button].
 func Buttons(track *cases.Track, text string, t int64, number string) []Group {
-	builder, ok := newButtonBuilder(track, text, t)
+	builder, ok := newButtonBuilder(track, text, t, number)
 	if !ok {
 		return []Group{}
 	}
-	builder.number = number
 	groups := []Group{builder.group("partition", noBroker)}
 	groups[0].Routine = builder.routine()
 	for i, id := range builder.config.Brokers {
@@ -47,32 +49,33 @@ func Buttons(track *cases.Track, text string, t int64, number string) []Group {
 	return groups
 }
 
-// buttonBuilder finds the valid buttons by appending each button's command to the trace and parsing
-// the result.
+// buttonBuilder finds the valid buttons. It reads the trace once, and tries each button's command at its end.
 type buttonBuilder struct {
 	track  *cases.Track
 	text   string
-	time   string // the prefix of the new command, such as "t=130 "
+	time   int64 // of the new command, in ms
+	number string
+	reader *cases.Reader // at the end of the trace
 	config *reference.Config
 	view   reference.View // the state after the trace, with its named values (facts)
-	unused string         // the number to substitute for the placeholder {unused}
-	number string         // the same for {number}
+	// The smallest number that the trace has not used is between these two, for the placeholder {unused}.
+	minUnused, maxUnused int
 }
 
-func newButtonBuilder(track *cases.Track, text string, t int64) (*buttonBuilder, bool) {
-	if text != "" && !strings.HasSuffix(text, "\n") {
-		text += "\n"
-	}
-	trace, err := track.Parse("trace", []byte(text))
-	if err != nil {
+func newButtonBuilder(track *cases.Track, text string, t int64, number string) (*buttonBuilder, bool) {
+	b := &buttonBuilder{track: track, text: text, time: t, number: number, minUnused: 1, maxUnused: 1}
+	b.reader = cases.NewReader(track.Model, "trace", strings.NewReader(text))
+	var err error
+	if b.config, err = b.reader.Header(); err != nil {
 		return nil, false
 	}
-	simulator := track.NewSimulator()
-	reference.Play(simulator, &trace.Config, trace.Commands(), func(int, *reference.Reply) bool { return true }) // run all commands
-	return &buttonBuilder{
-		track: track, text: text, time: "t=" + strconv.FormatInt(t, 10) + " ",
-		config: &trace.Config, view: simulator.View(),
-	}, true
+	correct := newSimulation(track.Model, b.config, nil)
+	for b.reader.Next() {
+		correct.Step(&b.reader.Step().Command, &correct.reply)
+		b.maxUnused++
+	}
+	b.view = correct.View()
+	return b, b.reader.Err() == nil
 }
 
 func (b *buttonBuilder) group(name string, broker int) Group {
@@ -81,48 +84,67 @@ func (b *buttonBuilder) group(name string, broker int) Group {
 		if strings.Contains(button.Line, "{broker}") != (broker != noBroker) {
 			continue
 		}
-		line, ok := b.validLine(button.Line, broker)
+		press, ok := b.press(button, broker)
 		if !ok {
 			continue
 		}
-		label := strings.ReplaceAll(button.Label, "{number}", b.number)
 		// Two buttons may have the same command for a while. Both stay, so that no button moves while the cluster runs.
-		if !slices.ContainsFunc(group.Buttons, func(p Press) bool { return p.Label == label }) {
-			group.Buttons = append(group.Buttons, Press{label, line})
+		if !slices.ContainsFunc(group.Buttons, func(p Press) bool { return p.Label == press.Label }) {
+			group.Buttons = append(group.Buttons, press)
 		}
 		if button.ByItself && broker != noBroker {
-			group.Runs = line
+			group.Runs = press.Line
 		}
 	}
 	return group
 }
 
+// press returns a button, and reports whether the page shows it. One that only the user's number makes invalid stays,
+// with the reason, so that typing a number moves no button.
+func (b *buttonBuilder) press(button cases.Button, broker int) (Press, bool) {
+	label := strings.ReplaceAll(button.Label, "{number}", b.number)
+	withNumber := func(number string) string { return strings.ReplaceAll(button.Line, "{number}", number) }
+	if line, ok := b.validLine(withNumber(b.number), broker); ok {
+		return Press{Label: label, Line: line}, true
+	}
+	for _, number := range []string{"1", "0"} {
+		if _, ok := b.validLine(withNumber(number), broker); ok {
+			line, _ := b.expand(withNumber(b.number), broker, b.minUnused)
+			return Press{Label: label, Problem: problemText(b.reader.Try(b.timed(line)))}, true
+		}
+	}
+	return Press{}, false
+}
+
 // routine returns the value of [Group.Routine]. One command can make the next valid, as a request does its answer.
 func (b *buttonBuilder) routine() (lines []string) {
-	after := *b
+	after, text := b, b.text
 	for _, button := range b.track.Buttons {
-		if button.ByItself && !strings.Contains(button.Line, "{broker}") && after.isValid(button.Line) {
+		if !button.ByItself || strings.Contains(button.Line, "{broker}") {
+			continue
+		}
+		if after.text != text {
+			after, _ = newButtonBuilder(b.track, text, b.time, b.number) // each added command was valid
+		}
+		if after.isValid(button.Line) {
 			lines = append(lines, button.Line)
-			after.text += b.time + button.Line + "\n"
+			text += "\n" + b.timed(button.Line)
 		}
 	}
 	return lines
 }
 
-// maxTries is the largest number that validLine tries for the placeholder {unused}, which stands for a number that the trace
-// has not used.
-const maxTries = 200
-
 // validLine fills in the placeholders in a button's command (see cases.Button), and reports whether
-// the resulting command may come next in the trace. For {unused} it tries 1, 2, 3 and so on.
+// the resulting command may come next in the trace. For {unused} it takes the smallest number that is valid.
 func (b *buttonBuilder) validLine(line string, broker int) (string, bool) {
-	for n := 1; n <= maxTries; n++ {
-		b.unused = strconv.Itoa(n)
-		if filled, ok := b.expand(line, broker); ok && b.isValid(filled) {
+	if !strings.Contains(line, "{unused}") {
+		filled, ok := b.expand(line, broker, 0)
+		return filled, ok && b.isValid(filled)
+	}
+	for unused := b.minUnused; unused <= b.maxUnused; unused++ {
+		if filled, ok := b.expand(line, broker, unused); ok && b.isValid(filled) {
+			b.minUnused, b.maxUnused = unused, unused
 			return filled, true
-		}
-		if !strings.Contains(line, "{unused}") {
-			break
 		}
 	}
 	return "", false
@@ -130,7 +152,8 @@ func (b *buttonBuilder) validLine(line string, broker int) (string, bool) {
 
 // expand replaces the placeholders in a button's line. It returns false if one has no
 // value, such as {end} without a leader.
-func (b *buttonBuilder) expand(line string, broker int) (string, bool) {
+func (b *buttonBuilder) expand(line string, broker, unused int) (string, bool) {
+	line = strings.ReplaceAll(line, "{unused}", strconv.Itoa(unused))
 	for {
 		before, rest, found := strings.Cut(line, "{")
 		if !found {
@@ -149,10 +172,6 @@ func (b *buttonBuilder) placeholderValue(name string, broker int) (string, bool)
 	switch name {
 	case "broker":
 		return strconv.FormatInt(b.config.Brokers[broker], 10), true
-	case "unused":
-		return b.unused, true
-	case "number":
-		return b.number, true
 	case "end":
 		for i := range b.view.Brokers {
 			if b.view.Brokers[i].Leads {
@@ -178,7 +197,6 @@ func lookUpFact(facts []reference.Fact, name string) (string, bool) {
 	return "", false
 }
 
-func (b *buttonBuilder) isValid(line string) bool {
-	_, err := b.track.Parse("trace", []byte(b.text+b.time+line+"\n"))
-	return err == nil
-}
+func (b *buttonBuilder) isValid(line string) bool { return b.reader.Try(b.timed(line)) == nil }
+
+func (b *buttonBuilder) timed(line string) string { return fmt.Sprintf("t=%d %s", b.time, line) }

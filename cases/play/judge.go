@@ -1,11 +1,18 @@
 package play
 
-import "isrgrade/reference"
+import (
+	"slices"
+	"strings"
+
+	"isrgrade/reference"
+)
 
 // Judged is the verdict on the user's latest answer in a quiz.
 type Judged struct {
 	Right bool           `json:"right"`
 	Lines []ComparedLine `json:"lines"` // the right answer beside the user's
+	// Reordered is set if the answer has the right lines in the wrong order. Lines then has only the right answer.
+	Reordered bool `json:"reordered"`
 	// Spaced has the fields in which the user typed a space, such as "ISR= 6". The quiz accepts them.
 	Spaced []string `json:"spaced"`
 	// Mistakes lists the mistakes with which a program would have given all of the user's answers
@@ -29,15 +36,25 @@ func (q *Quiz) Judge(answers []Answered) (Judged, bool) {
 		return Judged{}, false
 	}
 	last := all[len(all)-1]
+	expected, given := last.read(last.trace.Expected()[last.step]), last.lines
+	if last.isReordered() {
+		given = expected
+	}
 	judged := Judged{
-		Right: last.text == last.correctAnswer, Spaced: spacedFields(last.lines),
-		Lines:    compareLines(last.read(last.trace.Expected()[last.step]), last.lines),
+		Right: last.text == last.correctAnswer, Reordered: last.isReordered(),
+		Lines: compareLines(expected, given), Spaced: spacedFields(last.lines),
 		Mistakes: []Named{}, Because: last.reasoning(q.track.Model),
 	}
 	if !judged.Right {
 		judged.Mistakes = q.nameMistakes(q.matchingMistakes(all))
 	}
 	return judged, true
+}
+
+// isReordered reports whether an answer is wrong only in the order of its lines.
+func (r response) isReordered() bool {
+	sorted := func(text string) []string { return slices.Sorted(strings.SplitSeq(text, "\n")) }
+	return r.text != r.correctAnswer && slices.Equal(sorted(r.text), sorted(r.correctAnswer))
 }
 
 // reasoning returns each command of the question, followed by indented lines that explain what a correct program does for

@@ -65,6 +65,12 @@ type Other struct {
 // Play simulates a correct program on a trace file and, if names is not empty, a program
 // with all those mistakes. The names are those of [reference.Model.ParseMutations].
 func Play(track *cases.Track, text string, names []string) Session {
+	return playFrom(track, text, names, 0)
+}
+
+// playFrom is like Play, but leaves out the steps before the index from, which the page has already. Describing a step
+// costs far more than simulating it.
+func playFrom(track *cases.Track, text string, names []string, from int) Session {
 	session := Session{Problems: []Problem{}, Steps: []Step{}, Parts: -1, Remarks: []string{}}
 	mutations, err := track.ParseMutations(names...)
 	if err != nil {
@@ -78,7 +84,7 @@ func Play(track *cases.Track, text string, names []string) Session {
 	reader := cases.NewReader(track.Model, "trace", strings.NewReader(text))
 	config, err := reader.Header()
 	if err == nil {
-		session.play(track, config, reader, mutations)
+		session.play(track, reader, config, mutations, from)
 		err = reader.Err()
 	}
 	session.HeaderLines = withoutLastComments(strings.Split(text, "\n")[:session.HeaderLines])
@@ -110,7 +116,7 @@ func problemsOf(err error) []Problem {
 	first, more := all.Shown()
 	var problems []Problem
 	for _, problem := range first {
-		problems = append(problems, Problem{problem.Line, problem.What + "; " + problem.Want})
+		problems = append(problems, Problem{problem.Line, problemText(problem)})
 	}
 	if more != "" {
 		problems = append(problems, Problem{0, more})
@@ -118,46 +124,62 @@ func problemsOf(err error) []Problem {
 	return problems
 }
 
-// simulation is a simulated program, with a snapshot of its state after the latest command.
+func problemText(problem *cases.SyntaxError) string { return problem.What + "; " + problem.Want }
+
+// simulation is a simulated program, with its reply to the latest command.
 type simulation struct {
 	reference.Simulator
 	config *reference.Config
 	reply  reference.Reply
-	view   reference.View
 }
 
 func newSimulation(model *reference.Model, config *reference.Config, mutations []reference.Mutation) *simulation {
 	s := &simulation{Simulator: model.NewSimulator(mutations...), config: config}
 	s.Begin(config)
-	s.view = s.View()
 	return s
 }
 
-// step applies a command and returns the output and the new state.
-func (s *simulation) step(grammar *reference.Grammar, command *reference.Command) ([]string, *Moment) {
+// output applies a command and returns what the program prints.
+func (s *simulation) output(grammar *reference.Grammar, command *reference.Command) []string {
 	s.Step(command, &s.reply)
-	before := s.view
-	s.view = s.View()
-	return grammar.Lines(s.config, &s.reply), newMoment(s.config, before, s.view)
+	return grammar.Lines(s.config, &s.reply)
 }
 
-func (s *Session) play(track *cases.Track, config *reference.Config, reader *cases.Reader, mutations []reference.Mutation) {
+// step is like output, and also returns the new state.
+func (s *simulation) step(grammar *reference.Grammar, command *reference.Command) ([]string, *Moment) {
+	before := s.View()
+	lines := s.output(grammar, command)
+	return lines, newMoment(s.config, before, s.View())
+}
+
+func (s *Session) play(
+	track *cases.Track, reader *cases.Reader, config *reference.Config, mutations []reference.Mutation, from int,
+) {
 	correct := newSimulation(track.Model, config, nil)
-	s.Start = newMoment(config, correct.view, correct.view)
+	s.Start = newMoment(config, correct.View(), correct.View())
 	var faulty *simulation
 	if len(mutations) > 0 {
 		faulty = newSimulation(track.Model, config, mutations)
-		s.OtherStart = newMoment(config, faulty.view, faulty.view)
+		s.OtherStart = newMoment(config, faulty.View(), faulty.View())
 	}
 	var commands []reference.Command
-	for reader.Next() {
-		if commands == nil {
-			s.HeaderLines = reader.Step().Line - 1
+	for at := 0; reader.Next(); at++ {
+		source := reader.Step()
+		if at == 0 {
+			s.HeaderLines = source.Line - 1
 		}
-		commands = append(commands, reader.Step().Command)
-		s.Steps = append(s.Steps, newStep(track, config, reader.Step(), correct, faulty))
-		if last := &s.Steps[len(s.Steps)-1]; s.Parts < 0 && last.Other != nil && !slices.Equal(last.Replies, last.Other.Replies) {
-			s.Parts = len(s.Steps) - 1
+		commands = append(commands, source.Command)
+		var differs bool
+		if at < from {
+			right := correct.output(&track.Grammar, &source.Command)
+			differs = faulty != nil && !slices.Equal(right, faulty.output(&track.Grammar, &source.Command))
+		} else {
+			step := newStep(track, config, source, correct, faulty)
+			s.Steps = append(s.Steps, step)
+			differs = faulty != nil && !slices.Equal(step.Replies, step.Other.Replies)
+		}
+		if differs && s.Parts < 0 {
+			s.Parts = at
 			s.Causes = causes(cases.NewTrace(track.Model, *config, commands), mutations)
 		}
 	}

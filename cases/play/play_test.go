@@ -116,7 +116,7 @@ func TestEveryButtonOfEveryTrackIsValidWhereItIsOffered(t *testing.T) {
 			last := tc.Trace.Steps[len(tc.Trace.Steps)-1].Command.Time
 			for _, group := range play.Buttons(&track, text, last+1, "1") {
 				for _, press := range group.Buttons {
-					offered[press.Label] = true
+					offered[press.Label] = offered[press.Label] || press.Problem == ""
 				}
 			}
 		}

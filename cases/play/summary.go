@@ -11,6 +11,8 @@ import (
 type Summary struct {
 	Right int `json:"right"` // the number of correct answers
 	Of    int `json:"of"`    // the number of answers
+	// Reordered is the number of answers that had the right lines in the wrong order.
+	Reordered int `json:"reordered"`
 	// Named lists the mistakes with which a program would have given exactly the user's answers. It
 	// is empty if all answers are right.
 	Named []Named `json:"named"`
@@ -33,6 +35,12 @@ func (q *Quiz) Summarize(answers []Answered) Summary {
 		asked = append(asked, about...)
 		if given.text == given.correctAnswer {
 			summary.Right++
+			continue
+		}
+		if given.isReordered() { // all values are right, so only a mistake of order points to a topic
+			summary.Reordered++
+			missed = append(missed, about...)
+			review = append(review, q.topicsThatPrint(given)...)
 			continue
 		}
 		missed = slices.Concat(missed, about, q.topicsOfWrongFields(given))
@@ -70,12 +78,16 @@ func (q *Quiz) topicsWhere(keep func(entry int) bool) []string {
 // topicsToReview returns the topics that a wrong answer points to: those of its wrong fields, and of the mistakes that
 // print it. If there are none, as for an extra line, it returns all topics that the question is about.
 func (q *Quiz) topicsToReview(given response, about []string) []string {
-	topics := q.topicsWhere(func(entry int) bool { return given.mistakeAnswers[entry] == given.text })
-	topics = append(topics, q.topicsOfWrongFields(given)...)
+	topics := append(q.topicsThatPrint(given), q.topicsOfWrongFields(given)...)
 	if len(topics) == 0 {
 		return about
 	}
 	return topics
+}
+
+// topicsThatPrint returns the topics of the mistakes with which a program gives an answer.
+func (q *Quiz) topicsThatPrint(given response) []string {
+	return q.topicsWhere(func(entry int) bool { return given.mistakeAnswers[entry] == given.text })
 }
 
 // topicsOfWrongFields returns the topics of each wrong field of an answer, and those of the mistakes that get

@@ -150,3 +150,22 @@ func worksFromAServer(t *testing.T, b browsertest.Tab, dir string) {
 	}
 	b.CheckQuiet(t)
 }
+
+func missingFileIsNamed(t *testing.T, b browsertest.Tab, dir string) {
+	files := http.FileServer(http.Dir(dir))
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path == "/program.js" {
+			http.NotFound(w, r)
+			return
+		}
+		files.ServeHTTP(w, r)
+	}))
+	defer server.Close()
+	for _, page := range []string{"/play.html", "/quiz.html"} {
+		b.Open(t, server.URL+page)
+		const status = `document.querySelector(".loading").innerText`
+		if got := browsertest.Value[string](t, b, status); !strings.Contains(got, "program.js did not load") {
+			t.Errorf("%s says %q", page, got)
+		}
+	}
+}

@@ -52,7 +52,7 @@ func pressCountsWhileTheClusterRuns(t *testing.T, b browsertest.Tab, dir string)
 	p.do(`tick().then(() => ` + button("partition", "resign") + `.click())`) // before the buttons are redrawn
 	p.expect(commands, "t=500 STATUS; t=600 RESIGN.")
 
-	// A tick replaces the list of the output, so the timer must wait for a button there.
+	// A tick scrolls the list of the output, so the timer must wait for a button there.
 	p.click(p.pointAt(`byID("line2").querySelector("button")`), 1, "fireTimer()")
 	p.expectText("where", "2 of ")
 
@@ -63,6 +63,29 @@ func pressCountsWhileTheClusterRuns(t *testing.T, b browsertest.Tab, dir string)
 	p.expect(`"^" + `+commands, "^t=100 STATUS.")
 	const pressedModes = `[...document.querySelectorAll(".mode[aria-pressed=true]")].map((one) => one.textContent)`
 	p.expect(pressedModes, "slow down,stop")
+	b.CheckQuiet(t)
+}
+
+// The state above the buttons changes its height with each tick: requests wait and are answered, and the reasons differ.
+func buttonsStayWhileTheClusterRuns(t *testing.T, b browsertest.Tab, dir string) {
+	p := openPlayground(t, b, address(dir, "play.html", "track=produce"))
+	p.do(`setInterval = (callback) => (window.fireTimer = callback, 1e6)`) // the test steps the clock
+	for _, window := range [][2]int64{{390, 844}, {940, 700}, {940, 2000}} {
+		b.Do(t, chromedp.EmulateViewport(window[0], window[1]))
+		p.do(`load(play.track.scenes[0].trace)`)
+		p.click(p.pointAt(`byID("run")`), 1, "")
+		spot := p.pointAt(button("partition", "produce 1, acks all"))
+		const produced = `play.session.steps.filter((step) => step.command.includes("PRODUCE")).length`
+		before := browsertest.Value[int](t, b, produced)
+		const presses = 4
+		for range presses {
+			p.do("fireTimer()")
+			p.click(spot, 1, "")
+		}
+		if hits := browsertest.Value[int](t, b, produced) - before; hits != presses {
+			t.Errorf("in a window of %v, %d of %d presses hit their button", window, hits, presses)
+		}
+	}
 	b.CheckQuiet(t)
 }
 

@@ -108,6 +108,7 @@ func shortcutsExplain(t *testing.T, b browsertest.Tab, dir string) {
 	p.do(`for (const id of ["shrink-at-limit", "lenient-shrink"])
 		setTimeout(() => document.querySelector("[value=" + id + "]").click())`)
 	p.expect(`play.mistakes + "."`, "early-rejoin,lenient-shrink.")
+	p.expect(`byID("replaced").textContent`, "turns off shrink-at-limit, because")
 
 	p = openPlayground(t, b, address(dir, "play.html", "track=failover"))
 	for _, story := range []struct{ group, withEpochs, without string }{
@@ -123,6 +124,9 @@ func shortcutsExplain(t *testing.T, b browsertest.Tab, dir string) {
 		p.expect(`byID("parts").hidden + play.session.steps.at(-1).replies.join()`, story.withEpochs)
 	}
 	p.expect(`document.querySelector(".broker .state-facts").textContent`, "HW0")
+	p.press("KIP-101, a restart", "without: truncate-to-hw")
+	p.do("go(9)")
+	p.expectText("notes", "In a right program: 6 keeps m2")
 	b.CheckQuiet(t)
 }
 
@@ -192,5 +196,9 @@ func buttonsTakeANumber(t *testing.T, b browsertest.Tab, dir string) {
 	p.do(`byID("number").value = 2`)
 	p.press("broker 7", "fetch from 2")
 	p.expect(`byID("trace").value`, "t=100 APPEND 4\nt=200 FETCH 7 offset 2\n")
+	p.do(`byID("number").value = 0`)
+	p.press("partition", "append 0")
+	p.expect(`play.session.steps.length`, "2")
+	p.expectText("refused", `"append 0" needs another number: `)
 	b.CheckQuiet(t)
 }

@@ -47,6 +47,8 @@ func TestIntegrationSite(t *testing.T) {
 		"the URL restores the trace, the step and the mistakes":  urlRestoresState,
 		"the cluster runs by itself":                             clusterRuns,
 		"a press counts while the cluster runs":                  pressCountsWhileTheClusterRuns,
+		"the buttons stay in place while the cluster runs":       buttonsStayWhileTheClusterRuns,
+		"a file that does not load is named":                     missingFileIsNamed,
 		"quick clicks count, unless they hit another button":     quickClicksCount,
 		"the quiz marks the wrong field, and remarks on a space": quizMarksTheWrongField,
 		"the quiz praises answers or names their mistake":        quizWorks,

@@ -24,6 +24,13 @@ func (w *writer) trackHandout(track *Track) (title string, body template.HTML, e
 	if err != nil {
 		return "", "", err
 	}
+	for _, picture := range docs.PictureLine.FindAllStringSubmatch(markdown, -1) {
+		svg, err := docs.Picture(picture[1])
+		w.add(picture[1], svg, err)
+	}
+	// The site has the pictures beside its pages, and the playground itself in place of the manual's section on it.
+	markdown = strings.NewReplacer("](../pictures/", "](",
+		"](../instructors/instructor.md#a-web-site-for-students)", "](play.html#track="+track.ID+")").Replace(markdown)
 	title, rest := cutTitle(markdown)
 	body, err = w.handout([]byte(rest), "main", "stages")
 	return title, body, err
@@ -84,6 +91,9 @@ func SinglePage(markdown []byte, style string) ([]byte, error) {
 
 // pageOf returns the site's page for a document of the repository, or "".
 func (w *writer) pageOf(document string) string {
+	if document == "play.html" {
+		return document
+	}
 	for _, track := range w.tracks {
 		if document == track.ID+".md" {
 			return handoutPage(track.ID)

@@ -100,13 +100,17 @@ func TestAHandoutLinksToThePageOfAnotherHandoutAndToNoOtherDocument(t *testing.T
 	if page := texts["produce-handout.html"]; !strings.Contains(page, `<a href="isr-handout.html">`) {
 		t.Error("the handout of produce does not lead to that of isr")
 	}
-	if page := texts["failover-handout.html"]; !strings.Contains(page, "are also in the playground.") {
-		t.Error("the text of a removed link is missing")
+	if page := texts["failover-handout.html"]; !strings.Contains(page, `in the <a href="play.html#track=failover">`) {
+		t.Error("the handout of failover does not lead to the playground")
+	}
+	if pictures := strings.Count(texts["failover-handout.html"], "<img "); pictures != 7 {
+		t.Errorf("the handout of failover has %d of the 7 pictures of its scenes", pictures)
 	}
 }
 
 func TestSiteLoadsNothingExternal(t *testing.T) {
 	for name, text := range files(t) {
+		text = strings.Replace(text, `xmlns="http://www.w3.org/2000/svg"`, "", 1) // a name, which no browser loads
 		for _, address := range []string{"http://", "https://", "//cdn", "fetch(", "XMLHttpRequest", "WebSocket", "sendBeacon"} {
 			if strings.Contains(text, address) {
 				t.Errorf("%s contains %q", name, address)

@@ -41,6 +41,7 @@ func Markdown(track *cases.Track) ([]byte, error) {
 	if text, err = docs.WithAppendices(text, track.ID); err != nil {
 		return nil, err
 	}
+	text = docs.PictureLine.ReplaceAllString(text, "") // pictures are separate files
 	text = documentLink.ReplaceAllStringFunc(text, func(link string) string {
 		groups := documentLink.FindStringSubmatch(link)
 		return replaceLink(groups[1], groups[2], groups[3], track.ID)

@@ -9,9 +9,10 @@ async function press(line) {
   const { before, after } = splitAt(play.at);
   const kept = currentScene() ? "" : after.replace(/^(?=[ \t]*[^#\s])/gm, "# ");
   const trace = before + line + "\n" + kept;
-  if ((await engine.ask({ op: "play", track: play.track.id, trace })).problems.length) return;
+  const session = await simulate(trace, play.at);
+  if (session.problems.length) return;
   byID("trace").value = trace;
-  await replay(play.at + 1);
+  showSession(trace, session, play.at + 1, play.at);
 }
 
 // splitAt returns the text of the trace before and after the end of a step.
@@ -57,7 +58,17 @@ async function drawButtons() {
   setChildren(byID("buttons"), usable.map((group) => drawGroup(group, now)));
   if (problem) byID("buttons").append(element("p", { class: "bad", role: "alert" }, `No command can follow: ${problem}.`));
   else if (!usable.length) byID("buttons").append(element("p", {}, "No button applies here. Step forward, or edit the trace."));
+  drawRefusal();
   if (focused.group && !byID("buttons").contains(document.activeElement)) restoreFocus(focused);
+}
+
+// drawRefusal says why a button does not take the number: the one that was pressed last, or else the
+// first, once the user has changed the number.
+function drawRefusal() {
+  const all = [...document.querySelectorAll("#buttons [aria-disabled=true]")];
+  const isChanged = byID("number").value !== byID("number").defaultValue;
+  const refused = all.find((button) => button === play.pressedButton) ?? (isChanged ? all[0] : null);
+  byID("refused").textContent = refused ? `"${refused.textContent}" needs another number: ${refused.title}.` : "";
 }
 
 // restoreFocus focuses a neighbour of the button that had the focus and is gone, as "crash" is after it is pressed.
@@ -83,9 +94,10 @@ function drawGroup(group, now) {
   const row = [...byID("buttons").children].find((one) => one.dataset.group === group.name) ??
     element("div", { class: "group", role: "group", "aria-label": group.name, "data-group": group.name },
       element("span", { class: "group-name" }, group.name));
-  const commands = group.buttons.map(({ label, line }) => {
+  const commands = group.buttons.map(({ label, line, problem }) => {
     const button = buttonIn(row, label, () => pressLabelled(group.name, label));
-    button.title = `t=${now} ${line}`;
+    button.title = problem ?? `t=${now} ${line}`;
+    button.ariaDisabled = Boolean(problem); // a button that is really disabled would lose the focus
     return button;
   });
   setChildren(row, [row.firstChild, ...commands, ...modeButtons(row, group)]);
@@ -103,13 +115,25 @@ function buttonIn(row, label, action) {
 // "crash", for example, "start" is under the pointer. Quick clicks on one and the same button all count.
 const isStrayClick = (event) => event.detail > 1 && event.currentTarget !== play.pressedButton;
 
-// act runs the action of a button. In a narrow window, the state above the buttons changes its height with each
-// command, so act scrolls the page to keep the button under the pointer.
-async function act(button, action) {
+function act(button, action) {
   play.pressedButton = button;
-  const top = byID("buttons").getBoundingClientRect().top;
+  drawRefusal();
+  return keepButtonsInPlace(action);
+}
+
+// keepButtonsInPlace runs an action that adds commands. In a narrow window, the state above the buttons changes its
+// height with each command, so the page scrolls by as much, unless the buttons are still below the window. While the
+// cluster runs, the state's card does not shrink, or it would jump up and down.
+async function keepButtonsInPlace(action) {
+  const card = byID("state"), top = () => byID("run").getBoundingClientRect().top;
+  const before = top();
+  const keepHeight = (height) => card.style.setProperty("--kept-height", height + "px");
+  keepHeight(play.ticking ? card.getBoundingClientRect().height : 0);
   await action();
-  scrollBy(0, byID("buttons").getBoundingClientRect().top - top);
+  if (before > innerHeight) return;
+  scrollBy(0, top() - before);
+  const rise = before - top(); // at the top of the page, scrolling cannot make up for a lower state
+  if (rise >= 1) keepHeight(card.getBoundingClientRect().height + rise);
 }
 
 // pressLabelled adds the command that a button stands for now. The cluster may have changed the time and the offsets
@@ -166,7 +190,7 @@ async function pressIf(line, time) {
 // tickUnlessHeld makes the cluster wait while a button or link is held down. A tick could move or replace it, and the
 // click would then be lost.
 function tickUnlessHeld() {
-  if (!document.querySelector("button:active, a:active")) return tick();
+  if (!document.querySelector("button:active, a:active")) return keepButtonsInPlace(tick);
 }
 
 function setRunning(isRunning) {

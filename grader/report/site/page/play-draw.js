@@ -29,11 +29,12 @@ function draw() {
   byID("wrong").replaceChildren(...(now.other ? [drawState(now.other.view, "the state of the program with mistakes")] : []));
   byID("leaders").classList.toggle("two", Boolean(now.other));
   byID("because").replaceChildren(...now.because.map((line) => element("li", {}, line)));
+  byID("because-title").textContent = now.other ? "Why, in a right program" : "Why";
   byID("because-title").hidden = now.because.length === 0;
   byID("causes").hidden = session.parts < 0 || at <= session.parts;
   drawReply(now);
   drawButtons();
-  drawNotes(now.notes || []);
+  drawNotes(now.notes || [], Boolean(now.other));
   markLines();
 }
 
@@ -44,17 +45,23 @@ function drawReply(step) {
   byID("reply").replaceChildren(...(lines.length ? lines : [element("span", { class: "reply" }, "no reply")]));
 }
 
-function drawNotes(notes) {
-  byID("notes").replaceChildren(...notes.map((line) => element("p", {}, line)));
+// drawNotes shows the comments before the command. Those of a scene describe a right program, so beside the column of
+// a wrong one they say so.
+function drawNotes(notes, isCompared) {
+  const label = isCompared && currentScene() ? element("b", {}, "In a right program: ") : null;
+  byID("notes").replaceChildren(...notes.map((line, i) => element("p", {}, i === 0 ? label : null, line)));
 }
 
-// drawLines lists the commands, each with the replies of both programs.
-function drawLines() {
+// drawLines lists the commands, each with the replies of both programs. The first of them, as many as kept, are there.
+function drawLines(kept) {
   const { steps, parts: firstDifference } = play.session; // an index in steps, or -1
-  byID("lines").replaceChildren(...steps.map((step, i) =>
-    element("li", { id: "line" + (i + 1), class: i === firstDifference ? "parts" : null },
-      element("button", { type: "button", class: "command", onclick: () => go(i + 1) }, step.command),
-      ...replyLines(step, i === firstDifference))));
+  const list = byID("lines");
+  while (list.children.length > kept) list.lastChild.remove();
+  for (let i = kept; i < steps.length; i++) {
+    list.append(element("li", { id: "line" + (i + 1), class: i === firstDifference ? "parts" : null },
+      element("button", { type: "button", class: "command", onclick: () => go(i + 1) }, steps[i].command),
+      ...replyLines(steps[i], i === firstDifference)));
+  }
 }
 
 // drawDifference says where the outputs first differ, and what each mistake does there.
@@ -126,6 +133,7 @@ function drawScene() {
 function markMistakes() {
   const ids = play.session.refusal ? [] : play.mistakes.map(idOf);
   for (const box of document.querySelectorAll("#mistakes input")) box.checked = ids.includes(box.value);
+  byID("replaced")?.remove();
   byID("made").textContent = ids.length ? `(${ids.length} selected)` : "";
   document.querySelectorAll("#shortcuts button").forEach((button, i) =>
     button.setAttribute("aria-pressed", isShown(play.track.shortcuts[i])));
@@ -148,7 +156,7 @@ const same = (a, b) => a.length === b.length && a.every((line, i) => line === b[
 // markLines marks the current command and scrolls the list to it. scrollIntoView would also move the page.
 function markLines() {
   const list = byID("lines"), current = byID("line" + play.at);
-  for (const item of list.children) item.removeAttribute("aria-current");
+  list.querySelector("[aria-current]")?.removeAttribute("aria-current");
   if (!current) {
     list.scrollTop = 0;
     return;

@@ -68,6 +68,7 @@ function remember() {
 // load replaces the trace, and stops the cluster that ran on the old one.
 function load(text, at, modes = {}) {
   setRunning(false);
+  byID("state").style.removeProperty("--kept-height"); // see keepButtonsInPlace
   play.modes = modes;
   byID("trace").value = text;
   play.saved = byID("trace").value;
@@ -77,15 +78,26 @@ function load(text, at, modes = {}) {
 
 // replay simulates the whole trace, and shows a step, by default the last. Stepping through it afterwards only draws.
 async function replay(at) {
+  const text = byID("trace").value;
+  showSession(text, await simulate(text, 0), at, 0);
+}
+
+// simulate returns the session of a trace whose first steps, as many as kept, are those on the page.
+async function simulate(trace, kept) {
+  const earlier = kept ? play.session.steps.slice(0, kept) : [];
+  const session = await engine.ask({ op: "play", track: play.track.id, trace, mistakes: play.mistakes, from: kept });
+  return { ...session, steps: [...earlier, ...session.steps] };
+}
+
+function showSession(text, session, at, kept) {
   clearTimeout(play.typing);
-  play.text = byID("trace").value;
-  play.session = await engine.ask({ op: "play", track: play.track.id, trace: play.text, mistakes: play.mistakes });
-  byID("slider").max = play.session.steps.length;
-  drawProblems(play.session.problems);
+  Object.assign(play, { text, session });
+  byID("slider").max = session.steps.length;
+  drawProblems(session.problems);
   drawScene();
   drawReport();
   drawDifference();
-  drawLines();
+  drawLines(kept);
   markMistakes();
   go(at ?? Infinity);
 }
@@ -141,10 +153,15 @@ function setMistakes(names) {
 }
 
 // toggle turns a mistake on or off. Turning it on turns off those that replace the same rule.
-function toggle(mistake, isOn) {
-  const dropped = isOn ? mistake.excludes : [mistake.id];
-  const kept = play.session.refusal ? [] : play.mistakes.filter((name) => !dropped.includes(idOf(name)));
-  return setMistakes(isOn ? [...kept, mistake.id] : kept);
+async function toggle(mistake, box) {
+  const dropped = box.checked ? mistake.excludes : [mistake.id];
+  const before = play.session.refusal ? [] : play.mistakes;
+  const kept = before.filter((name) => !dropped.includes(idOf(name)));
+  const replaced = before.map(idOf).filter((id) => id !== mistake.id && dropped.includes(id));
+  await setMistakes(box.checked ? [...kept, mistake.id] : kept);
+  if (!replaced.length) return;
+  box.parentElement.after(element("p", { id: "replaced", class: "note", role: "status" },
+    `This turns off ${replaced.join(" and ")}, because a program can write that rule in only one way.`));
 }
 
 // grouped returns the pairs of a value of a key and the items that have it.
@@ -154,7 +171,7 @@ function grouped(items, key) {
 }
 
 function mistakeBox(mistake) {
-  const onchange = (event) => toggle(mistake, event.target.checked);
+  const onchange = (event) => toggle(mistake, event.target);
   return element("label", {}, element("input", { type: "checkbox", value: mistake.id, onchange }),
     element("span", {}, element("code", {}, mistake.id), " " + mistake.title));
 }

@@ -91,8 +91,9 @@ async function showVerdict() {
 }
 
 function verdict(judged) {
+  const heading = judged.reordered ? "✗ Right lines, in the wrong order." : "✗ Not quite.";
   const text = judged.right ? [element("p", {}, element("strong", {}, "✓ Right."))] : [
-    element("p", {}, element("strong", {}, "✗ Not quite."), " The right answer to ",
+    element("p", {}, element("strong", {}, heading), " The right answer to ",
       element("code", {}, quiz.question.trace.at(-1)), ":"),
     element("pre", {}, ...judged.lines.flatMap(comparedLine)),
   ];
@@ -135,6 +136,7 @@ function showEnd(summary) {
   byID("end").replaceChildren(
     element("h2", {}, `${summary.right} of ${summary.of} right`),
     ...(summary.named.length ? matchingMistakes("Your answers", summary.named) : [element("p", {}, unexplained)]),
+    ...reorderedAnswers(summary.reordered),
     ...rules("Rules to review", summary.review),
     ...rules("Other rules in the questions that you got wrong", summary.unclear),
     ...rules("Rules that you know", summary.known),
@@ -143,6 +145,12 @@ function showEnd(summary) {
       element("button", { type: "button", class: "primary", onclick: tryMore }, "Try ten more questions"),
       element("button", { type: "button", onclick: () => begin(quiz.seed) }, "Start this quiz again")));
   moveTo(byID("end"), byID("end"));
+}
+
+function reorderedAnswers(count) {
+  if (!count) return [];
+  const subject = count === 1 ? "One answer" : `${count} answers`;
+  return [element("p", {}, `${subject} had the right lines, in the wrong order.`)];
 }
 
 // rules returns a list of elements, because replaceChildren would print a null as text.
