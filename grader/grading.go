@@ -30,7 +30,8 @@ func (s *Suite) Begin(ctx context.Context, runners []runner.Runner, program Prog
 	options.waiter = new(waiter)
 	g := &Grading{suite: s, runners: runners, program: program, options: options}
 	if options.Warm != nil || options.OpenWarm != nil {
-		hosts := warm.Hosts{First: options.Warm, Open: options.OpenWarm, Max: len(runners), Level: runners[0].Confinement().Level}
+		hosts := options.WarmHosts(runners)
+		hosts.First = options.Warm
 		program.Launch.IsGrade = options.IsGrade
 		g.warm = warm.NewSession(ctx, hosts, program.Launch, program.Spec, options.Limits)
 	}

@@ -76,10 +76,10 @@ type Options struct {
 	Local bool
 	// Warm and OpenWarm enable warm runs, in which one Python interpreter or JVM is kept running for many cases. Each such
 	// process needs a runner of its own, which must not share a [runner.Gate] with the ordinary runners. Warm is the runner
-	// for the first process. OpenWarm opens a runner for each further process, and grading closes those runners. Either may be
-	// nil.
+	// for the first process. OpenWarm opens a runner for each further process, and grading closes those runners. OpenWarm gets
+	// the confinement of the ordinary runners, for [runner.Options.Known]. Either may be nil.
 	Warm     runner.Runner
-	OpenWarm func() (runner.Runner, error)
+	OpenWarm func(runner.Confinement) (runner.Runner, error)
 	// IsGrade says that the result is stored or handed out as a grade. A program then gets no warm runs if its output may
 	// depend on a random choice that the runtime makes once at startup, such as the iteration order of Java's Set.of.
 	IsGrade bool
@@ -98,6 +98,16 @@ type Options struct {
 func (o Options) WithoutWarmRuns() Options {
 	o.Warm, o.OpenWarm = nil, nil
 	return o
+}
+
+// WarmHosts returns the source of the runners that OpenWarm opens beside the given ordinary ones.
+func (o Options) WarmHosts(runners []runner.Runner) warm.Hosts {
+	known := runners[0].Confinement()
+	hosts := warm.Hosts{Max: len(runners), Level: known.Level}
+	if o.OpenWarm != nil {
+		hosts.Open = func() (runner.Runner, error) { return o.OpenWarm(known) }
+	}
+	return hosts
 }
 
 func (o Options) withoutEarlyStop() Options {

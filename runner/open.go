@@ -12,6 +12,9 @@ type Options struct {
 	// Level is the requested level of confinement. LevelAuto selects the strongest level that the
 	// machine allows. Requesting a level that the machine does not allow is an error.
 	Level Level
+	// Known, if set, is the [Runner.Confinement] of another runner with the same Level. The new runner then gets that
+	// level without a trial, which would start a sandbox.
+	Known Confinement
 	// Executable is the program to start as the supervisor, the process that sets up the sandbox and
 	// enforces the limits. It must be a Go program that imports this package. If Executable is empty,
 	// the current executable is used.

@@ -13,6 +13,10 @@ import (
 // openLevel returns a Runner for options.Level. If a specific level is requested, openLevel checks at
 // once that it works. For LevelAuto, the level is chosen at the first call of Run or Confinement.
 func openLevel(ctx context.Context, options Options) (Runner, error) {
+	// A runner also reports LevelNone if it has failed to choose a level, so that level is never taken over.
+	if options.Known.Level > LevelNone {
+		return &confinedRunner{options: options, confinement: options.Known}, nil
+	}
 	if options.Level != LevelAuto {
 		return openExactly(ctx, options, options.Level, "demanded")
 	}

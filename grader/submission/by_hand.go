@@ -7,6 +7,7 @@ import (
 
 	"isrgrade/grader/result"
 	"isrgrade/internal/osfile"
+	"isrgrade/runner/driver"
 	"isrgrade/runner/toolchain"
 )
 
@@ -15,7 +16,7 @@ import (
 func inProgramFolder(commands toolchain.ShellCommands, program string) *result.ShellCommands {
 	// A file that is handed in alone is graded under a neutral name, which javac refuses. Java runs it from source.
 	if len(commands.Run) == 0 && filepath.Ext(program) == ".java" {
-		commands.Run = []string{"java", filepath.ToSlash(program)}
+		commands.Run = append(strings.Fields("java "+driver.JavaSameHashes), filepath.ToSlash(program))
 	}
 	if len(commands.Run) == 0 {
 		return nil

@@ -31,7 +31,7 @@ func TestTheCommandsOfAHandedInProgramNameNoPathOfThisMachine(t *testing.T) {
 		{folder, "", "go -C DIR run ./cmd", "; go -C . run ./cmd"},
 		{file, "cc -IPARENT/include DIR/a.c", "DIR/a", ""},
 		{file, "", "", ""},
-		{java, "", "", "; java a.java"},
+		{java, "", "", "; java -XX:+UnlockExperimentalVMOptions -XX:hashCode=2 a.java"},
 	} {
 		got := ""
 		commands := toolchain.ShellCommands{Build: words(row.build), Run: words(row.run)}

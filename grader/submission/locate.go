@@ -128,7 +128,7 @@ func (g Grader) looksOnlyForCrash(r result.Result, known lead) bool {
 func (g Grader) inBackground(runners []runner.Runner, work func(runner.Runner)) (wait func()) {
 	var running sync.WaitGroup
 	if len(runners) > 1 && g.Options.OpenWarm != nil {
-		if own, err := g.Options.OpenWarm(); err == nil {
+		if own, err := g.Options.OpenWarm(runners[0].Confinement()); err == nil {
 			running.Go(func() {
 				defer own.Close()
 				work(own)

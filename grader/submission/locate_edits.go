@@ -15,7 +15,6 @@ import (
 	"isrgrade/grader/result"
 	"isrgrade/internal/debuglog"
 	"isrgrade/runner"
-	"isrgrade/runner/driver/warm"
 	"isrgrade/runner/toolchain"
 )
 
@@ -40,7 +39,7 @@ func (g Grader) editLocations(
 		return locate.Python{Spec: prepared.Spec, Launch: prepared.Launch, Folder: prepared.Folder, Goal: goal}.Search(ctx, runners[0])
 	}
 	search := locate.TextSearch{Program: prepared, Goal: goal}
-	search.Hosts = warm.Hosts{Open: g.Options.OpenWarm, Max: len(runners), Level: runners[0].Confinement().Level}
+	search.Hosts = g.Options.WarmHosts(runners)
 	return search.Search(ctx, runners)
 }
 

@@ -24,10 +24,8 @@ import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import javax.tools.ToolProvider;
 
 /**
@@ -171,7 +169,7 @@ public final class Driver {
     }
 
     /** Ends the driver, so that this and all later inputs get fresh processes. */
-    static void giveUp(String reason) {
+    private static void giveUp(String reason) {
         new PrintStream(new FileOutputStream(FileDescriptor.err), true).println(reason);
         Runtime.getRuntime().halt(1);
     }
@@ -196,7 +194,6 @@ public final class Driver {
     /** Loads the program's classes, and runs its main method once. */
     private static final class Run extends ClassLoader implements Runnable {
         private final String[] args;
-        private final Queue<Class<?>> loaded = new ConcurrentLinkedQueue<>();
         private int exitCode;
         private long cpuMicros;
 
@@ -226,9 +223,6 @@ public final class Driver {
             answer.write(header.getBytes(StandardCharsets.US_ASCII));
             stdout.writeTo(answer);
             stderr.writeTo(answer);
-            if (!SCREENS) {
-                IdentityHashes.checkEnums(loaded);
-            }
             return answer;
         }
 
@@ -290,9 +284,7 @@ public final class Driver {
         protected Class<?> findClass(String name) throws ClassNotFoundException {
             byte[] code = CLASSES.containsKey(name) ? CLASSES.get(name) : read(name);
             CLASSES.put(name, code);
-            Class<?> type = defineClass(name, code, 0, code.length);
-            loaded.add(type);
-            return type;
+            return defineClass(name, code, 0, code.length);
         }
 
         private byte[] read(String name) throws ClassNotFoundException {
@@ -307,12 +299,7 @@ public final class Driver {
             if (Boolean.getBoolean("isrgrade.grade")) {
                 refuse(name, text, DRAWS_ORDER);
             }
-            try {
-                return SCREENS ? code : new IdentityHashes(code).watched(this);
-            } catch (IOException | RuntimeException unknownFormat) {
-                giveUp("cannot read the class " + name + ": " + unknownFormat);
-                return code;
-            }
+            return code;
         }
 
         private static void refuse(String name, String code, String[] words) {

@@ -23,8 +23,12 @@ var pythonDriver string
 //go:embed Driver.java
 var javaDriver string
 
-//go:embed IdentityHashes.java
-var javaIdentityHashes string
+// JavaSameHashes are the options of java that give every object the same identity hash. Otherwise these hashes, and so
+// the order of a HashSet of arrays or enums, would differ between a fresh process and each warm run.
+const JavaSameHashes = "-XX:+UnlockExperimentalVMOptions -XX:hashCode=2"
+
+// javacArchive is the name of the class-data archive of javac, in the folder of the driver's classes.
+const javacArchive = "javac.jsa"
 
 // A WarmStart prepares a server that runs a program many times without restarting the language's
 // runtime. It returns the server's command, or nil if the server cannot run this program. Package
@@ -95,6 +99,19 @@ func JavacServer(ctx context.Context, host runner.Runner, java string, build run
 	return build, err
 }
 
+// JavacArchive returns the path of a class-data archive, with which javac starts faster. The archive is recorded while
+// javac compiles the driver, so no submission affects it. A build must get only the right to read it. The argument
+// tools has the environment and the readable paths that javac needs.
+func JavacArchive(ctx context.Context, host runner.Runner, java string, tools runner.Spec) (string, error) {
+	classes, err := javaClasses(ctx, host, java, tools)
+	if err != nil {
+		return "", err
+	}
+	archive := filepath.Join(classes, javacArchive)
+	_, err = os.Stat(archive)
+	return archive, err
+}
+
 // javaClasses returns the folder that holds the compiled classes of Driver.java. The folder is kept in
 // the user's cache, because compiling the driver takes as long as all the runs of a program together.
 func javaClasses(ctx context.Context, host runner.Runner, java string, program runner.Spec) (string, error) {
@@ -103,7 +120,7 @@ func javaClasses(ctx context.Context, host runner.Runner, java string, program r
 		return "", err
 	}
 	cache = osfile.ForAnyCodePage(cache)
-	key := sha256.Sum256([]byte(java + "\x00" + javaDriver + javaIdentityHashes))
+	key := sha256.Sum256([]byte(java + "\x00" + javaDriver))
 	classes := filepath.Join(cache, "isrgrade", fmt.Sprintf("java-driver-%x", key[:8]))
 	if _, err := os.Stat(classes); err == nil {
 		return classes, nil
@@ -116,26 +133,29 @@ func javaClasses(ctx context.Context, host runner.Runner, java string, program r
 		return "", err
 	}
 	defer os.RemoveAll(build)
-	if err := compileDriver(ctx, host, java, program, build); err != nil {
-		return "", err
+	archive := filepath.Join(build, javacArchive)
+	if compileDriver(ctx, host, java, program, build, "-J-XX:ArchiveClassesAtExit="+archive) != nil {
+		// Not every JDK can write an archive, and a failure may leave a part of one.
+		_ = os.Remove(archive)
+		if err := compileDriver(ctx, host, java, program, build); err != nil {
+			return "", err
+		}
 	}
 	_ = os.Rename(build, classes) // fails harmlessly if another process created the folder first
 	return classes, nil
 }
 
-func compileDriver(ctx context.Context, host runner.Runner, java string, program runner.Spec, folder string) error {
+func compileDriver(
+	ctx context.Context, host runner.Runner, java string, program runner.Spec, folder string, flags ...string,
+) error {
+	source := filepath.Join(folder, "Driver.java")
+	if err := os.WriteFile(source, []byte(javaDriver), 0o600); err != nil {
+		return err
+	}
 	javac := filepath.Join(filepath.Dir(java), "javac"+filepath.Ext(java))
-	spec := runner.Spec{
-		Argv: []string{javac, "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC", "-J-XX:-UsePerfData", "-proc:none", "-d", folder},
-		Env:  program.Env, Read: program.Read, Write: []string{folder},
-	}
-	for name, text := range map[string]string{"Driver.java": javaDriver, "IdentityHashes.java": javaIdentityHashes} {
-		source := filepath.Join(folder, name)
-		if err := os.WriteFile(source, []byte(text), 0o600); err != nil {
-			return err
-		}
-		spec.Argv = append(spec.Argv, source)
-	}
+	argv := []string{javac, "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC", "-J-XX:-UsePerfData", "-proc:none"}
+	argv = slices.Concat(argv, flags, []string{"-d", folder, source})
+	spec := runner.Spec{Argv: argv, Env: program.Env, Read: program.Read, Write: []string{folder}}
 	outcome, err := host.Run(ctx, spec, nil, runner.Limits{CPU: time.Minute, Wall: time.Minute})
 	if err == nil && (outcome.Ending != runner.Exited || outcome.ExitCode != 0) {
 		err = errors.New("compile the Java driver: " + string(outcome.Stderr))

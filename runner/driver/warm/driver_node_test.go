@@ -178,11 +178,10 @@ func TestIntegrationNodeFreesTheModulesOfEarlierRuns(t *testing.T) {
 	host := openRunner(t, runner.LevelAuto)
 	hosts := Hosts{First: host, Level: host.Confinement().Level}
 	session := NewSession(t.Context(), hosts, prepared.Launch, prepared.Spec, runner.Limits{})
-	session.startTimeout, session.runTimeout = maxLifetime, maxLifetime
 	session.servers = session.newPool(false)
 	defer session.Close()
 	for i := range runs {
-		if _, err := session.servers.run(nil); err != nil {
+		if _, err := session.servers.run(nil, maxLifetime); err != nil {
 			t.Fatalf("run %d: %v", i, err)
 		}
 	}

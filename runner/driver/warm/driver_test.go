@@ -51,12 +51,12 @@ func compareWithFresh(t *testing.T, level runner.Level, launch driver.Launch, sp
 	session := NewSession(t.Context(), Hosts{First: openRunner(t, level), Level: r.Confinement().Level}, launch, spec, runner.Limits{})
 	// A busy machine must not make a server fail. Only an endless program needs the short limits.
 	if want > 0 {
-		session.startTimeout, session.runTimeout = maxLifetime, maxLifetime
+		session.runTimeout = maxLifetime
 	}
 	session.servers = session.newPool(false)
 	defer session.Close()
 	for i, input := range []string{"one\n", "two é\n"} {
-		warm, err := session.servers.run([]byte(input))
+		warm, err := session.servers.run([]byte(input), session.runTimeout)
 		if (err == nil) != (i < want) {
 			t.Fatalf("run %d: the error is %v, want %d warm runs", i, err, want)
 		}
@@ -220,13 +220,16 @@ func TestIntegrationJavaRunsBehaveLikeFreshProcesses(t *testing.T) {
 		{"SetOf", `Set.of(1, 2);`, 0},
 		{"SetCopy", `Set.copyOf(List.of(1, 2));`, 0},
 		{"ListOf", `Map<Integer, Integer> m = new HashMap<>(); m.keySet().removeAll(List.of(1, 2));`, 2},
-		{"IdentityInSet", `new HashSet<>(List.of(new Main()));`, 0},
-		{"IdentityCaught", `try { new HashSet<>(List.of(new Main() {})); } catch (Throwable all) {}`, 0},
-		{"IdentityInRecord", `record R(Main m) {} new HashSet<>(List.of(new R(new Main())));`, 0},
-		{"IdentityOfEnum", `enum Op { A } new HashSet<>(List.of(Op.A));`, 0},
-		{"IdentityOfArray", `var s = new HashSet<long[]>(); s.add(new long[1]); for (var a : s) a[0]++;`, 0},
-		{"IdentityOfSuper", `new HashSet<>(List.of(new Main() {` +
-			`public int hashCode() { return super.hashCode(); } }));`, 0},
+		{"IdentityInSet", `var s = new HashSet<Object>(); for (int i = 0; i < 99; i++) { var n = "" + i;` +
+			`s.add(new Object() { public String toString() { return n; } }); } IO.println(s);`, 2},
+		{"IdentityInRecord", `record R(Main m) {} IO.println(new R(new Main()).hashCode());`, 2},
+		{"IdentityOfEnum", `enum Op { A, B, C, D, E } IO.println(new HashSet<>(List.of(Op.values())));`, 2},
+		{"IdentityOfArray", `var s = new HashSet<long[]>(); for (long i = 0; i < 9; i++) s.add(new long[] {i});` +
+			`for (var a : s) IO.println(a[0]);`, 2},
+		{"IdentityMap", `var m = new IdentityHashMap<Object, Integer>();` +
+			`for (int i = 0; i < 99; i++) m.put(new Object(), i); IO.println(m.values());`, 2},
+		{"IdentityOfClass", `IO.println(new HashSet<>(List.of(Main.class, Exit.class, String.class, Long.class)));`, 2},
+		{"IdentityPrinted", `IO.println(new long[1] + " " + new Main());`, 2},
 		{"HashByValue", `record R(long id) {} enum Op { A } var m = new HashMap<R, Main>();` +
 			`m.put(new R(1L << 40), new Main()); Main own = new Main() { public int hashCode() { return 7; } };` +
 			`switch (Op.valueOf("A")) { case A -> IO.println(m.keySet() + " " +` +

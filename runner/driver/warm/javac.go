@@ -34,13 +34,13 @@ func (c *Recompiler) compile(ctx context.Context, spec runner.Spec, limits runne
 	if c.server == nil {
 		serverSpec, err := driver.JavacServer(ctx, c.Runner, c.Java, spec)
 		if err == nil {
-			c.server, err = startServer(ctx, c.Runner, serverSpec, limits, searchStartTimeout, limits.Wall)
+			c.server, err = startServer(ctx, c.Runner, serverSpec, limits)
 		}
 		if err != nil {
 			return runner.Outcome{}, err
 		}
 	}
-	return c.server.run(nil)
+	return c.server.run(nil, limits.Wall)
 }
 
 // Stop ends the compiler's JVM, and so frees the runner.

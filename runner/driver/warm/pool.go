@@ -62,14 +62,14 @@ func newPool(ctx context.Context, hosts Hosts, start func(host runner.Runner) (*
 	return p
 }
 
-// run runs the program on one input in one of the servers. After one error, all later calls fail too,
-// because a program that made one server exit would do the same to the others.
-func (p *pool) run(input []byte) (runner.Outcome, error) {
+// run runs the program on one input in one of the servers. After an error other than [errTimeout], all later calls
+// fail too, because a program that made one server exit would do the same to the others.
+func (p *pool) run(input []byte, timeout time.Duration) (runner.Outcome, error) {
 	began := time.Now()
 	s, err := p.acquire()
 	var outcome runner.Outcome
 	if err == nil {
-		if outcome, err = s.run(input); err != nil {
+		if outcome, err = s.run(input, timeout); err != nil {
 			err = fmt.Errorf("%w; the driver: %s", err, s.stop())
 		}
 	}
@@ -123,15 +123,18 @@ func (p *pool) await() (s *server, first bool, err error) {
 	return nil, false, errDisabled
 }
 
-// release returns a server to the pool after a run of the given duration. If the run failed with an error, release
-// instead disables the pool, so that all later runs fail too.
+// release returns a server to the pool after a run of the given duration. After a timeout it makes room for a new
+// server instead. After any other error it disables the pool, so that all later runs fail too.
 func (p *pool) release(s *server, took time.Duration, err error) {
 	p.mutex.Lock()
 	defer p.mutex.Unlock()
 	defer p.changed.Broadcast()
-	if err == nil {
+	switch {
+	case err == nil:
 		p.idle, p.cost = append(p.idle, s), cmp.Or(p.cost, costFactor*took)
-	} else if !p.disabled {
+	case errors.Is(err, errTimeout):
+		p.count--
+	case !p.disabled:
 		p.disabled = true
 		debuglog.Fallback(p.ctx, "warm runs", err)
 	}

@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"bytes"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -15,11 +16,13 @@ import (
 )
 
 const (
-	startTimeout = 10 * time.Second
+	startTimeout = time.Minute     // a busy machine may need most of it
 	runTimeout   = 2 * time.Second // the limit for one run; a slower program gains nothing from a server
-	exitTimeout  = 200 * time.Millisecond
-	maxLifetime  = 10 * time.Minute // the time limit of a server's process, in case it is never stopped
-	maxOutput    = 1 << 20          // the limit in bytes for each of standard output and standard error
+	// busyRunTimeout is the limit for one run once a fresh process has shown that the program itself is not slow.
+	busyRunTimeout = 30 * time.Second
+	exitTimeout    = 200 * time.Millisecond
+	maxLifetime    = 10 * time.Minute // the time limit of a server's process, in case it is never stopped
+	maxOutput      = 1 << 20          // the limit in bytes for each of standard output and standard error
 )
 
 // A server is a running driver (driver.py, node/driver.cjs or Driver.java), which executes the student's program on one
@@ -34,21 +37,19 @@ type server struct {
 	answers    *bufio.Reader
 	cancel     context.CancelFunc
 	exited     chan struct{}
-	timeout    time.Duration // the limit for one run
-	exitStatus string        // how the driver ended, with its standard error; set when exited is closed
+	exitStatus string // how the driver ended, with its standard error; set when exited is closed
 }
 
-// startServer starts a driver, and waits until it is ready or patience has passed. Timeout is the limit for one run.
-func startServer(
-	ctx context.Context, host runner.Runner, spec runner.Spec, limits runner.Limits, patience, timeout time.Duration,
-) (*server, error) {
+var errTimeout = errors.New("the run took too long")
+
+// startServer starts a driver, and waits until it is ready.
+func startServer(ctx context.Context, host runner.Runner, spec runner.Spec, limits runner.Limits) (*server, error) {
 	ours, theirs, err := driver.SocketPair()
 	if err != nil {
 		return nil, err
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	s := &server{socket: ours, answers: bufio.NewReader(ours), cancel: cancel, exited: make(chan struct{})}
-	s.timeout = timeout
 	spec.Stdin = theirs
 	// The time limits apply to the server's whole life, not to one input. Patience would shorten them, so it is
 	// cleared.
@@ -58,7 +59,7 @@ func startServer(
 		defer theirs.Close()
 		s.exitStatus = describeExit(host.Run(ctx, spec, nil, limits))
 	}()
-	defer s.limitTime(patience)()
+	defer s.limitTime(startTimeout)()
 	if line, _ := s.answers.ReadSlice('\n'); string(line) != "ready\n" {
 		return nil, fmt.Errorf("the driver did not start: %s", s.stop())
 	}
@@ -79,9 +80,9 @@ func describeExit(o runner.Outcome, err error) string {
 	return fmt.Sprintf("%s, exit code %d, signal %q, stderr: %s", o.Ending, o.ExitCode, o.Signal, o.Stderr)
 }
 
-func (s *server) run(input []byte) (runner.Outcome, error) {
+func (s *server) run(input []byte, timeout time.Duration) (runner.Outcome, error) {
 	began := time.Now()
-	defer s.limitTime(s.timeout)()
+	defer s.limitTime(timeout)()
 	if _, err := fmt.Fprintf(s.socket, "%d\n%s", len(input), input); err != nil {
 		return runner.Outcome{}, err
 	}
@@ -89,6 +90,9 @@ func (s *server) run(input []byte) (runner.Outcome, error) {
 	// Measure the time here, because the program runs inside the driver and could forge the time that the driver
 	// reports.
 	outcome.Wall = time.Since(began)
+	if err != nil && outcome.Wall >= timeout {
+		return outcome, errTimeout
+	}
 	if runtime.GOOS == "windows" { // a runner converts the line ends of a fresh process too
 		outcome.Stdout = bytes.ReplaceAll(outcome.Stdout, []byte("\r\n"), []byte("\n"))
 		outcome.Stderr = bytes.ReplaceAll(outcome.Stderr, []byte("\r\n"), []byte("\n"))

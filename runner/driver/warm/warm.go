@@ -32,14 +32,13 @@ type Session struct {
 	spec    runner.Spec
 	limits  runner.Limits
 	newPool func(secret bool) *pool
-	// A server that needs longer than this to start, or to run one input, has failed.
-	startTimeout, runTimeout time.Duration
 
 	mutex       sync.Mutex
-	servers     *pool // nil until a run needs a server, and after Close
-	secret      bool  // whether the latest input was secret; the current servers run only inputs of that kind
-	secretEnded bool  // EndSecretRuns was called, so secret inputs run in fresh processes
-	failed      bool  // a server has failed, so all further inputs run in fresh processes
+	runTimeout  time.Duration // the limit for one warm run
+	servers     *pool         // nil until a run needs a server, and after Close
+	secret      bool          // whether the latest input was secret; the current servers run only inputs of that kind
+	secretEnded bool          // EndSecretRuns was called, so secret inputs run in fresh processes
+	failed      bool          // a server has failed, so all further inputs run in fresh processes
 	// ranWarm has an entry for each input that was run or excluded. The value is true if the input had a warm run.
 	ranWarm map[string]bool
 }
@@ -56,8 +55,7 @@ func NewSession(ctx context.Context, hosts Hosts, launch driver.Launch, spec run
 			"they need `node FILE`, `java -cp FOLDER CLASS` or, except on Windows, `python FILE` or `python -m MODULE`")
 		return nil
 	}
-	session := &Session{spec: spec, limits: limits, ranWarm: map[string]bool{}}
-	session.startTimeout, session.runTimeout = startTimeout, runTimeout
+	session := &Session{spec: spec, limits: limits, runTimeout: runTimeout, ranWarm: map[string]bool{}}
 	session.newPool = func(secret bool) *pool {
 		return newPool(ctx, hosts, func(host runner.Runner) (*server, error) {
 			defer debuglog.Phase(ctx, "start warm driver")()
@@ -66,7 +64,7 @@ func NewSession(ctx context.Context, hosts Hosts, launch driver.Launch, spec run
 				return nil, err
 			}
 			serverSpec.Secret = secret
-			return startServer(ctx, host, serverSpec, limits, session.startTimeout, session.runTimeout)
+			return startServer(ctx, host, serverSpec, limits)
 		})
 	}
 	return session
@@ -132,25 +130,25 @@ func (s *Session) EndSecretRuns() {
 // Close stops the session's servers. It must not be called while a run is in progress.
 func (s *Session) Close() {
 	if s != nil && s.servers != nil {
-		s.failed = s.servers.close()
+		s.failed = s.servers.close() || s.failed
 		s.servers = nil
 	}
 }
 
-// try runs the program on an input in a server. It reports false if the caller must use a fresh process instead:
-// because no server may run the input, the server failed, or the run came close to a limit.
-func (s *Session) try(ctx context.Context, input []byte, secret bool, limits runner.Limits) (runner.Outcome, bool) {
-	servers := s.serversFor(input, secret)
+// try runs the program on an input in a server. After an error, the caller must use a fresh process instead: no server
+// may run the input, the server failed, or the run came close to a limit.
+func (s *Session) try(ctx context.Context, input []byte, secret bool, limits runner.Limits) (runner.Outcome, error) {
+	servers, timeout := s.serversFor(input, secret)
 	if servers == nil {
-		return runner.Outcome{}, false
+		return runner.Outcome{}, errDisabled
 	}
-	outcome, err := servers.run(input)
+	outcome, err := servers.run(input, timeout)
 	if err != nil {
-		return runner.Outcome{}, false // the pool has logged why
+		return outcome, err
 	}
 	if !wellWithin(outcome, limits) || outcome.Wall > cmp.Or(limits.CPU, runner.DefaultLimits().CPU) {
 		debuglog.Fallback(ctx, "warm run", errNearLimit)
-		return runner.Outcome{}, false
+		return runner.Outcome{}, errNearLimit
 	}
 	if secret {
 		// The server has seen other secret inputs, which the program could leak through its standard error.
@@ -159,13 +157,27 @@ func (s *Session) try(ctx context.Context, input []byte, secret bool, limits run
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
 	s.ranWarm[string(input)] = true
-	return outcome, true
+	return outcome, nil
 }
 
-// serversFor returns the pool of servers that may run an input, or nil if the input needs a fresh process. The
-// session's first input needs one, so that the caller learns how long a fresh process takes. So does an input that was
-// run before, because the grader repeats an input only to check its result.
-func (s *Session) serversFor(input []byte, secret bool) *pool {
+// judgeTimeout decides how to go on after a warm run has timed out, given the fresh run of the same input. If that
+// needed little CPU time, the machine is probably busy. Fresh processes would then only add to its load, so the warm
+// runs go on with a longer limit.
+func (s *Session) judgeTimeout(ctx context.Context, warm, fresh runner.Outcome) {
+	s.mutex.Lock()
+	defer s.mutex.Unlock()
+	if warm.Wall < busyRunTimeout && fresh.Ending == runner.Exited && fresh.CPU < runTimeout {
+		s.runTimeout = busyRunTimeout
+		return
+	}
+	s.failed = true
+	debuglog.Fallback(ctx, "warm runs", errTimeout)
+}
+
+// serversFor returns the pool of servers that may run an input, and the time limit of that run. The pool is nil if the
+// input needs a fresh process. The session's first input needs one, so that the caller learns how long a fresh process
+// takes. So does an input that was run before, because the grader repeats an input only to check its result.
+func (s *Session) serversFor(input []byte, secret bool) (*pool, time.Duration) {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
 	// Stop the servers when the inputs switch between secret and non-secret. Do so even if this input will get a fresh
@@ -177,12 +189,12 @@ func (s *Session) serversFor(input []byte, secret bool) *pool {
 	wasWarm, seen := s.ranWarm[string(input)]
 	s.ranWarm[string(input)] = wasWarm
 	if seen || len(s.ranWarm) == 1 || s.failed || secret && s.secretEnded {
-		return nil
+		return nil, 0
 	}
 	if s.servers == nil {
 		s.servers = s.newPool(secret)
 	}
-	return s.servers
+	return s.servers, s.runTimeout
 }
 
 // WellWithinLimits reports whether a run used at most half of the session's limits on CPU time, memory and standard output,
@@ -208,10 +220,16 @@ type sessionRunner struct {
 func (r *sessionRunner) Run(ctx context.Context, spec runner.Spec, input []byte, limits runner.Limits) (runner.Outcome, error) {
 	program := r.session.spec
 	program.Secret = spec.Secret
-	if ctx.Err() == nil && reflect.DeepEqual(spec, program) {
-		if outcome, ok := r.session.try(ctx, input, spec.Secret, limits); ok {
-			return outcome, nil
-		}
+	if ctx.Err() != nil || !reflect.DeepEqual(spec, program) {
+		return r.Runner.Run(ctx, spec, input, limits)
 	}
-	return r.Runner.Run(ctx, spec, input, limits)
+	warm, warmErr := r.session.try(ctx, input, spec.Secret, limits)
+	if warmErr == nil {
+		return warm, nil
+	}
+	fresh, err := r.Runner.Run(ctx, spec, input, limits)
+	if errors.Is(warmErr, errTimeout) {
+		r.session.judgeTimeout(ctx, warm, fresh)
+	}
+	return fresh, err
 }

@@ -104,9 +104,7 @@ func (s checkSettings) request(ctx *cli.Context) setup.Request {
 	if !s.asBatch {
 		r.Command = setup.CheckLocally
 		r.OtherDialect = func() (submission.OtherDialect, error) { return otherDialect(ctx, s) }
-		// A local check does without warm runs if its report may serve as a grade, because it repeats fewer of the warm
-		// results in a fresh process than batch does.
-		r.Fresh = r.Fresh || s.format.runsAll
+		r.IsGrade = s.format.runsAll
 	}
 	return r
 }

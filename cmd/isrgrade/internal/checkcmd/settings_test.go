@@ -36,19 +36,20 @@ func TestOnlyAnInteractiveCheckGivesUpEarlyOnABlockedProgram(t *testing.T) {
 	}
 }
 
-func TestGradesAndFreshNeverUseTheWarmRunner(t *testing.T) {
-	for flag, want := range map[string]bool{
-		"--format=text": true, "--format=json": true,
-		"--fresh": false, "--format=github": false, "--format=gradescope": false, "--format=junit": false,
+func TestAReportThatMayBeAGradeGetsWarmRunsAndIsConfirmed(t *testing.T) {
+	type runs struct{ isWarm, isConfirmed bool }
+	for flag, want := range map[string]runs{
+		"--format=text": {true, false}, "--format=json": {true, false}, "--fresh": {false, false},
+		"--format=github": {true, true}, "--format=gradescope": {true, true}, "--format=junit": {true, true},
 	} {
-		got := !want
+		var got runs
 		app := &cli.App{Flags: checkFlags(), Action: func(ctx *cli.Context) error {
 			settings, err := newCheckSettings(new(console.Console), ctx, toolchain.Submission{})
-			got = settings.grader.Options.OpenWarm != nil
+			got = runs{settings.grader.Options.OpenWarm != nil, settings.grader.Options.IsGrade}
 			return err
 		}}
 		if err := app.Run([]string{"check", flag}); err != nil || got != want {
-			t.Errorf("%s: warm is %v, %v; want %v", flag, got, err, want)
+			t.Errorf("%s: got %+v, %v; want %+v", flag, got, err, want)
 		}
 	}
 }

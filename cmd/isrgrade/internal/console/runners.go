@@ -82,6 +82,8 @@ func (c *Console) CloseRunners(runners []runner.Runner) {
 // WarmOpener returns a value for grader.Options.OpenWarm, which opens the runner for an interpreter that is kept running for
 // many cases. Such a runner must not share the [runner.Gate] of the ordinary runners. A runner that repeats a timed-out run
 // waits at the gate until the others are idle, and the interpreter runs until grading ends.
-func WarmOpener(ctx context.Context, level runner.Level) func() (runner.Runner, error) {
-	return func() (runner.Runner, error) { return runner.Open(ctx, runner.Options{Level: level}) }
+func WarmOpener(ctx context.Context, level runner.Level) func(runner.Confinement) (runner.Runner, error) {
+	return func(known runner.Confinement) (runner.Runner, error) {
+		return runner.Open(ctx, runner.Options{Level: level, Known: known})
+	}
 }

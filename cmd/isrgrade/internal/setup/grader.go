@@ -48,6 +48,7 @@ type Request struct {
 	// Only check has the rest.
 	Selection    *grader.Suite // the cases of --case and --stage; nil without these flags
 	OtherDialect func() (submission.OtherDialect, error)
+	IsGrade      bool // the report of a local check may serve as a grade, so its runs are confirmed as those of Batch are
 
 	RunsAll, FailFast, Verbose, ShowFix, AllowEdits, DiffOnly bool
 }
@@ -106,6 +107,7 @@ func (r Request) options(ctx context.Context, settings config.Settings) grader.O
 		options.EvidenceForAll = true
 	case CheckLocally:
 		options = grader.Options{Limits: options.Limits, Strict: options.Strict, EvidenceForAll: r.Verbose}
+		options.IsGrade = r.IsGrade
 	}
 	if r.Command == CheckLocally && !r.RunsAll {
 		options.MaxTimeouts = MaxTimeouts

@@ -20,6 +20,7 @@ import (
 	"isrgrade/internal/debuglog"
 	"isrgrade/internal/osfile"
 	"isrgrade/runner"
+	"isrgrade/runner/driver"
 	"isrgrade/runner/source/portability"
 	"isrgrade/runner/toolchain/internal/failure"
 	"isrgrade/runner/toolchain/internal/fileinfo"
@@ -145,6 +146,16 @@ func (b Builder) Compile(
 		var err error
 		if sharedCaches, err = b.seedGoCache(ctx, w, r.Language, compiler); err != nil {
 			return nil, err
+		}
+	}
+	if java := tools["java"]; r.Language.Name == "Java" {
+		archive, err := driver.JavacArchive(ctx, b.Runner, java.Path, runner.Spec{Env: java.Env, Read: java.Read})
+		if err != nil {
+			debuglog.Fallback(ctx, "the class-data archive of javac", err)
+		} else {
+			// An updated JDK ignores the archive, and must not say so among the compiler's messages.
+			r.HiddenFlags = append(slices.Clip(r.HiddenFlags), "-J-XX:SharedArchiveFile="+archive, "-J-Xlog:disable")
+			sharedCaches = []string{archive}
 		}
 	}
 	if r.NextBuild != nil {
