@@ -174,6 +174,7 @@ $(PLAYGROUND): sources.go internal/playground/playground.go $(filter-out ./,$(di
 
 golden: ## rewrite the golden files; read the diff before you commit it
 	go test ./reference/isr/mistakes ./reference/failover ./cases/tracks ./cases/isr ./cases/failover ./grader/report -update
+	ISRGRADE_TIER=integration go test ./cases/play -run StoredQuizzes -update
 	ISRGRADE_TIER=integration go test ./cmd/isrgrade/e2e -run DocumentsShow -update
 
 CHROMIUM ?= chromium

@@ -84,6 +84,9 @@ func (p *candidatePool) grow(ctx context.Context) error {
 		c := p.generator.generate(len(p.candidates))
 		c.outputs = p.programs.run(&c.config, c.commands)
 		p.candidates = append(p.candidates, &c)
+		if progress := p.generator.options.Progress; progress != nil {
+			progress(len(p.candidates))
+		}
 	}
 	return nil
 }

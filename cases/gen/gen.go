@@ -63,6 +63,8 @@ type Options struct {
 	// Focused asks for short traces that each expose all of Mistakes if possible, and few other mistakes. They need not
 	// tell the mistakes apart.
 	Focused bool
+	// Progress, if not nil, is called after each random trace with the number of those that were tried.
+	Progress func(tried int)
 }
 
 // OptionError describes an invalid option and how to fix it.

@@ -13,8 +13,8 @@ import (
 )
 
 // confirm checks that the runs were not distorted by a fault of the machine or by reusing an interpreter; see
-// [grader.Grading.Confirm]. If the result is a grade and some case failed, it also repeats the choice among the submission's
-// programs, which must pick the same program again.
+// [grader.Grading.Confirm]. If the result is a grade and some case failed, it also repeats a contested choice among the
+// submission's programs, which must pick the same program again.
 func (p *pipeline) confirm(ctx context.Context, choice intake.Choice, ran execution, try attempt) (grader.Runs, error) {
 	if !ran.runs.AllPassed() {
 		if err := p.checkSilentPrograms(ctx); err != nil {
@@ -29,7 +29,7 @@ func (p *pipeline) confirm(ctx context.Context, choice intake.Choice, ran execut
 	}
 	second := p.secondBuilder()
 	defer second.close()
-	if (len(p.staged.Candidates) > 1 || choice.Product != "") && !ran.runs.AllPassed() {
+	if !ran.runs.AllPassed() && p.isContested(choice, ran.runs) {
 		if err := second.confirmChoice(ctx, p.staged, choice); err != nil {
 			return ran.runs, err
 		}
@@ -41,6 +41,14 @@ func (p *pipeline) confirm(ctx context.Context, choice intake.Choice, ran execut
 		}
 		return rebuilt.program, nil
 	})
+}
+
+// isContested reports whether a fault of the machine may have made a better program lose the choice. A fault does not
+// make a program tie with one that passes cases, as two builds of the same source do.
+func (p *pipeline) isContested(choice intake.Choice, runs grader.Runs) bool {
+	others := len(p.staged.Candidates) - 1
+	allTie := len(choice.Alternatives) == others && !runs.NonePassed()
+	return choice.Product != "" || others > 0 && !allTie
 }
 
 // secondBuilder returns a new builder, for confirming a result. It builds everything again instead of reusing the pipeline's

@@ -3,10 +3,12 @@ package doctorcmd
 
 import (
 	"bufio"
+	"context"
 	"fmt"
 	"os"
 	"os/exec"
 	"runtime"
+	"sync"
 
 	"github.com/fatih/color"
 	"github.com/urfave/cli/v2"
@@ -41,21 +43,24 @@ func run(c *console.Console, ctx *cli.Context) error {
 	out := bufio.NewWriter(c.Stdout)
 	fmt.Fprintf(out, "isrgrade %s, %s/%s\n", console.Version, runtime.GOOS, runtime.GOARCH)
 	display.Confinement(out, runner.Survey(ctx.Context, runner.Options{}))
-	sandbox, err := runner.Open(ctx.Context, runner.Options{})
-	if err != nil {
-		return fmt.Errorf("set up the confinement: %w", err)
-	}
-	defer func() { _ = sandbox.Close() }() // a failure only leaves temporary files behind
 	fmt.Fprintf(out, "\n%s\n", color.New(color.Bold).Sprint("Languages"))
-	for _, finding := range languages {
+	// The languages are tried in parallel, and shown in their order.
+	var trials sync.WaitGroup
+	defer trials.Wait()
+	slots, tried := make(chan struct{}, runtime.GOMAXPROCS(0)), make([]chan toolchain.Finding, len(languages))
+	for i, finding := range languages {
+		tried[i] = make(chan toolchain.Finding, 1)
+		trials.Go(func() {
+			slots <- struct{}{}
+			tried[i] <- afterSmokeTest(ctx.Context, finding, tools)
+			<-slots
+		})
+	}
+	for _, next := range tried {
 		if err := console.Flush(out); err != nil { // show the output so far, since the next build takes seconds
 			return err
 		}
-		if finding.Found {
-			if err := toolchain.SmokeTest(ctx.Context, sandbox, finding.Language, toolchain.Options{Tools: tools}); err != nil {
-				finding.Found, finding.Missing = false, err.Error()
-			}
-		}
+		finding := <-next
 		if err := ctx.Context.Err(); err != nil {
 			return err
 		}
@@ -64,6 +69,22 @@ func run(c *console.Console, ctx *cli.Context) error {
 	fmt.Fprintf(out, "\n%s\n", color.New(color.Bold).Sprint("For grading clones"))
 	display.Language(out, findGit())
 	return console.Flush(out)
+}
+
+// afterSmokeTest builds and runs a small program in a language that was found, and records a failure in the finding.
+func afterSmokeTest(ctx context.Context, finding toolchain.Finding, tools *toolchain.Tools) toolchain.Finding {
+	if !finding.Found {
+		return finding
+	}
+	sandbox, err := runner.Open(ctx, runner.Options{})
+	if err == nil {
+		err = toolchain.SmokeTest(ctx, sandbox, finding.Language, toolchain.Options{Tools: tools})
+		_ = sandbox.Close() // a failure only leaves temporary files behind
+	}
+	if err != nil {
+		finding.Found, finding.Missing = false, err.Error()
+	}
+	return finding
 }
 
 func findGit() toolchain.Finding {

@@ -5,11 +5,13 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/urfave/cli/v2"
 
@@ -216,6 +218,7 @@ func genForCatalogue(
 	if err := checkExpectedSize(track, options, writesPairs(ctx, track)); err != nil {
 		return nil, err
 	}
+	options.Progress = progressLines(c.Stderr, 2*time.Second)
 	result, err := gen.Suite(ctx.Context, track, options)
 	if errors.As(err, new(*gen.OptionError)) {
 		return nil, usage.Wrap(err)
@@ -253,6 +256,17 @@ func genForCatalogue(
 		return result.Cases, exit.ErrNotPassed
 	}
 	return result.Cases, nil
+}
+
+// progressLines returns a [gen.Options.Progress] that prints a line whenever the interval has passed.
+func progressLines(out io.Writer, interval time.Duration) func(tried int) {
+	last := time.Now()
+	return func(tried int) {
+		if time.Since(last) >= interval {
+			fmt.Fprintf(out, "choosing the cases: random trace %d\n", tried)
+			last = time.Now()
+		}
+	}
 }
 
 // writeCases writes a suite into --output. The argument earlier is the result of [earlierSuite].
