@@ -101,7 +101,7 @@ func (m *historyModel) checkStudent(r *rapid.T, list attention.Attention, id str
 		"older than the submission": {outdated && !pending, command.order == 0 || command.quiet && !m.undone[id]},
 		"wait for the next batch":   {pending && command.Program != res.GradedFile, command.Program == m.graded[id]},
 		"the grader failed":         {failed, !failed},
-		"late work":                 {now.status.Late != "" && undecided, now.status.Late == ""},
+		"late work":                 {now.status.Late.IsLate() && undecided, !now.status.Late.IsLate()},
 		"scores under 30%":          {now.score == "0" && undecided, !isLow && res.Score() > 0},
 		"drafts":                    {now.status.Draft && undecided, !now.status.Draft},
 		"without a submission":      {now.files == "" && undecided, now.files != ""},

@@ -14,6 +14,7 @@ import (
 	"isrgrade/grader/class/batch"
 	"isrgrade/grader/class/collect"
 	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/session"
 	"isrgrade/grader/class/store/manifest"
 )
@@ -32,7 +33,7 @@ var (
 	}
 	termFiles    = []string{"leader.sh", "second.sh"}
 	termPrograms = []string{scriptWith(), script(faultDirective), scriptWith("shrink-at-limit"), script(crashDirective), script(spyDirective)}
-	termStatuses = []decision.Status{{}, {Late: "2 days late"}, {Draft: true}, {Late: "5 hours late"}}
+	termStatuses = []decision.Status{{}, {Late: late.FromCell("2 days late")}, {Draft: true}, {Late: late.FromCell("5 hours late")}}
 	termSuites   = []func() *grader.Suite{
 		ordinarySuite,
 		heavierSuite,
@@ -119,8 +120,8 @@ func (m *historyModel) worksheet(r *rapid.T) *collect.Roster {
 		switch known := m.statusInRun(row[2]); {
 		case known.Draft:
 			status = "Draft (not submitted)"
-		case known.Late != "":
-			status += " - " + known.Late
+		case known.Late.IsLate():
+			status += " - " + known.Late.String()
 		}
 		login := strings.ToLower(strings.Fields(row[1])[0])
 		text += fmt.Sprintf("Participant %s,%s,%s@example.edu,%s,%s,,100.00,Yes\n", row[0], row[1], login, status, row[3])
@@ -222,7 +223,7 @@ func (m *historyModel) noteRun(id string, now visibleFacts) {
 		isOwnChange := m.lastSuite != m.inForce.suite && !m.droppedHidden && last.files == now.files
 		isLateInSheet := slices.ContainsFunc(decision.statuses, isLate)
 		for _, seen := range decision.seen {
-			carries := (seen.status.Late != "" || isLateInSheet) && decision.Points == nil && decision.Program == ""
+			carries := (seen.status.Late.IsLate() || isLateInSheet) && decision.Points == nil && decision.Program == ""
 			if isOwnChange && carries && seen.files == last.files && seen.score == last.score {
 				decision.seen = append(decision.seen, visibleFacts{now.files, now.score, seen.status})
 			}
@@ -232,4 +233,4 @@ func (m *historyModel) noteRun(id string, now visibleFacts) {
 	delete(m.choseProgram, id)
 }
 
-func isLate(status decision.Status) bool { return status.Late != "" }
+func isLate(status decision.Status) bool { return status.Late.IsLate() }

@@ -112,7 +112,7 @@ func TestAnUploadChangesExactlyTheCellsThatFillListed(t *testing.T) {
 				r.Fatalf("differences %+v, handed in again %v", verified.Differences, term.resubmitted())
 			}
 			for id, status := range verified.Record.Statuses {
-				if status.Late != "" {
+				if status.Late.IsLate() {
 					r.Fatalf("%s is %s", id, status.Late)
 				}
 			}

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"isrgrade/grader/class/collect"
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/store/folder"
 	"isrgrade/grader/result"
@@ -251,7 +252,7 @@ func TestLatenessComesFromThePlatformAndChangesNoPoints(t *testing.T) {
 	s := newClassroom(t, map[string]string{"ada_LATE_1_11_leader.sh": scriptWith("hw-decreases"), "alan_2_12_leader.sh": scriptWith("hw-decreases")})
 	s.run()
 	results := s.results()
-	if results["1"].Late != collect.PlatformSaysLate || results["2"].Late != "" ||
+	if results["1"].Late != late.Marked() || !results["2"].Late.IsOnTime() ||
 		results["1"].Score() != results["2"].Score() {
 		t.Errorf("ada is %q with %s, alan %q with %s; want ada late, and the same points",
 			results["1"].Late, results["1"].Score(), results["2"].Late, results["2"].Score())
@@ -260,7 +261,7 @@ func TestLatenessComesFromThePlatformAndChangesNoPoints(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if at := slices.Index(rows[0], "late"); at < 0 || rows[1][at] != collect.PlatformSaysLate || rows[2][at] != "" {
+	if at := slices.Index(rows[0], "late"); at < 0 || rows[1][at] != "late" || rows[2][at] != "" {
 		t.Errorf("the gradebook does not say who is late:\n%s", s.file(folder.CSVFile))
 	}
 	if !regexp.MustCompile(`(?s)Late work[^<]*: 1</h3>.*<td><bdi>late<`).MatchString(s.file(folder.IndexFile)) {
@@ -270,13 +271,13 @@ func TestLatenessComesFromThePlatformAndChangesNoPoints(t *testing.T) {
 
 func TestARosterMayHaveALatenessColumn(t *testing.T) {
 	t.Parallel()
-	for cell, want := range map[string]string{"00:00:00": "", "26:03:00": "26:03:00", "": "", "No": "", "1 day": "1 day"} {
+	for cell, want := range map[string]string{"00:00:00": "", "26:03:00": "1 day 2 hours 3 mins late", "": ""} {
 		roster, err := collect.ParseRoster("grades.csv", []byte("SID,Name,Lateness (H:M:S)\n7,Ada,"+cell+"\n"))
 		if err != nil {
 			t.Fatal(err)
 		}
 		submissions := collect.FromStored([]students.Student{{ID: "7"}})
-		if roster.Join(submissions); submissions[0].Late != want {
+		if roster.Join(submissions); submissions[0].Late.String() != want {
 			t.Errorf("cell %q: Late = %q; want %q", cell, submissions[0].Late, want)
 		}
 	}

@@ -13,6 +13,7 @@ import (
 	"isrgrade/cases"
 	lesson "isrgrade/cases/isr"
 	"isrgrade/cases/tracks"
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/report/attention"
 	"isrgrade/grader/report"
 	"isrgrade/grader/report/browsertest"
@@ -35,7 +36,7 @@ var wideNames = []string{
 func wideClass() []attention.Summary {
 	class := syntheticClass(60)
 	for i := range class {
-		class[i].Late = "2 h 15 min"
+		class[i].Late = late.FromCell("2 h 15 min")
 		if i < len(wideNames) {
 			class[i].Name, class[i].ID = wideNames[i], strings.Repeat("participant-", i)+class[i].ID
 		}
@@ -172,7 +173,8 @@ const tallRows = `[...document.querySelectorAll("#submissions tbody tr")]
 func studentsHaveOneLine(t *testing.T, b browsertest.Tab) {
 	for _, track := range tracks.All() {
 		model := withStagesOf(track)[0]
-		model.Name, model.Verdict, model.Late, model.GradedFile = "Katherine Lindqvist", result.MemoryLimitExceeded, "2 days", "src/leader.py"
+		model.Name, model.Verdict, model.GradedFile = "Katherine Lindqvist", result.MemoryLimitExceeded, "src/leader.py"
+		model.Late = late.By(2 * late.Day)
 		var class []attention.Summary
 		for i, mistake := range track.Catalogue {
 			model.ID, model.Faults = fmt.Sprint(i), []attention.ClaimedMistake{{ID: mistake.ID, Title: mistake.Title}}
@@ -197,8 +199,11 @@ func gradesNeedNoScrolling(t *testing.T, b browsertest.Tab) {
 		for i := range class {
 			class[i].ID, class[i].Stages = fmt.Sprint(i), withStagesOf(lesson.Track())[0].Stages
 			s := &class[i]
-			if entries := []*string{&s.Cause, &s.Crashes, &s.Hangs, &s.Late, &s.HiddenGap, &s.OtherTrack}; i%8 < 6 {
+			if entries := []*string{&s.Cause, &s.Crashes, &s.Hangs, &s.Late.Words, &s.HiddenGap, &s.OtherTrack}; i%8 < 6 {
 				*entries[i%8] = cause
+			}
+			if s.Late.Words != "" {
+				s.Late = late.FromWorksheet(s.Late.Words)
 			}
 		}
 		openAtWidth(t, b, indexPage(t, class), 1280)

@@ -30,7 +30,8 @@ func WriteGradescope(w io.Writer, r result.Result, options GradescopeOptions) er
 	r, options = textfmt.MapStrings(result.Conceal(r, options.Show), shown), textfmt.MapStrings(options, shown)
 	used := wording.UsageOf(top.Cases)
 	return writeGradescope(w, gradescope{
-		Score: &r.Score, Output: gradescopeOutput(top, r.MaxScore),
+		Score:         cmp.Or(options.FinalScore, &r.Score),
+		Output:        wording.JoinWith("\n\n", options.ScoreNote, gradescopeOutput(top, r.MaxScore)),
 		ExecutionTime: json.Number(seconds(used.WallMS)),
 		Tests:         slices.Concat(gradescopeTests(r, options), penaltyTest(r, options.Hidden)),
 	})
@@ -79,6 +80,9 @@ type GradescopeOptions struct {
 	// Hidden is Gradescope's visibility setting for hidden cases: hidden,
 	// after_due_date, after_published or visible.
 	Hidden string
+	// FinalScore, if set, takes the place of the measured score. ScoreNote says why, and comes first.
+	FinalScore *result.Points
+	ScoreNote  string
 }
 
 const gradescopeVisible = "visible"

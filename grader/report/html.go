@@ -22,6 +22,9 @@ func WriteHTML(w io.Writer, r result.Result, tracks Tracks) error {
 // PageOptions hold what a page shows besides the result.
 type PageOptions = html.PageOptions
 
+// A ScoreStep is one change of a score on a page.
+type ScoreStep = html.ScoreStep
+
 // A Fact is a named value that a report lists, unless the value is empty.
 type Fact = html.Fact
 

@@ -17,11 +17,11 @@ func TestTheArithmeticOfADeductionAddsUp(t *testing.T) {
 		measured, deduct result.Points // of 100
 		want             string        // of 20
 	}{
-		{"10%", 9000, 1000, "18 measured - 2 deducted = <strong>16</strong> points.</p>"},
-		{"the whole score", 1000, 1000, "2 measured - 2 deducted = <strong>0</strong> points.</p>"},
-		{"more than the score", 1000, 2500, "2 measured - 2 deducted = <strong>0</strong> points. The rest is not"},
+		{"10%", 9000, 1000, "18 points.</p><p>2 deducted: 16 points.</p><p>Final score: <strong>16</strong>"},
+		{"the whole score", 1000, 1000, "2 points.</p><p>2 deducted: 0 points.</p>"},
+		{"more than the score", 1000, 2500, "2 points.</p><p>2 deducted: 0 points. The rest of 5 is not"},
 		// 18.006 and 2.004 are shown as 18.01 and 2, and their difference as 16.
-		{"rounded", 9003, 1002, "18.01 measured - 2.01 deducted = <strong>16</strong> points. The deduction differs"},
+		{"rounded", 9003, 1002, "18.01 points.</p><p>2.01 deducted: 16 points. That is not exactly 2,"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			measured := result.Result{
@@ -29,12 +29,12 @@ func TestTheArithmeticOfADeductionAddsUp(t *testing.T) {
 				Stages: []result.StageResult{{ID: "all", Score: test.measured, MaxScore: result.Hundred}},
 			}
 			deduction := decision.Adjustment{Deduct: &test.deduct, Note: "late"}
-			a := deduction.Apply(assessment.Assessment{Result: measured}, result.Total(2000))
+			a := deduction.Apply(assessment.Assessment{Result: measured}, decision.Terms{Total: 2000})
 			page := render(t, func(w *strings.Builder) error {
 				return report.NewPageWriter(lessonTrack)(w, a.Result, pages.PageOptionsOf(a))
 			})
 			_, body, _ := strings.Cut(page, "<main>")
-			wantParts(t, body, "points deducted: late", test.want)
+			wantParts(t, body, "decision: <bdi>late<", test.want)
 		})
 	}
 }

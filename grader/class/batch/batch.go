@@ -115,6 +115,7 @@ func (b *batch) manifest() manifest.Manifest {
 		Time:     s.Stamp.Time,
 		Title:    b.plan.Title,
 		Total:    s.Scope.Total,
+		Late:     s.Scope.Late,
 		Site:     b.plan.Site,
 		Date:     b.plan.Date,
 		Show:     show,
@@ -177,6 +178,7 @@ func (b *batch) grade(ctx context.Context) error {
 			return err
 		}
 	}
+	b.session.KeepLateness()
 	if err := b.checkAssignment(jobs); err != nil {
 		return err
 	}

@@ -25,9 +25,6 @@ type Submission struct {
 	whyNoProgram string // in Listing.TextSubmissions, why there is nothing to grade; "" if the student only typed text
 }
 
-// PlatformSaysLate is the value of Submission.Late for a submission that the platform marks as late.
-const PlatformSaysLate = "late"
-
 // Assess returns the assessment of the submission with the given result, before any decision. Identical submissions
 // share a result, so this adds all that is particular to one, such as the student and which upload was graded.
 func (e Submission) Assess(r result.Result) assessment.Assessment {

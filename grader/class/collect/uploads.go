@@ -1,6 +1,7 @@
 package collect
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"path"
@@ -9,6 +10,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/class/record/assessment"
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/store/journal"
 	"isrgrade/grader/internal/intake"
@@ -38,7 +40,9 @@ func submissionsOf(all []intake.Submission) []Submission {
 		}
 		for _, upload := range found.Uploads {
 			if upload.Late {
-				submission.Late = PlatformSaysLate
+				submission.Late = late.Marked()
+			} else if upload.Number > 0 { // Canvas, which numbers the uploads, marks all late ones.
+				submission.Late = cmp.Or(submission.Late, late.By(0))
 			}
 		}
 		if found.HasIDFromName && found.SharedID == "" {

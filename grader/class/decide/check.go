@@ -29,10 +29,10 @@ func (s decider) checkEarlierDecision(request Request, student students.Student)
 	who := student.Person().Label()
 	_, hasCommand := s.Store.Commands[student.ID]
 	switch {
-	case request.Undo && !hasCommand:
+	case request.onlyUndoes() && !hasCommand:
 		return session.RequestError("without an ID, isrgrade decide lists the decisions", "%s has no decision to undo", who)
 	case request.onlyChangesNote() && !hasCommand:
-		const remedy = "add --accept, --points, --deduct or --program"
+		const remedy = "add --accept, --points, --deduct, --late or --program"
 		return session.RequestError(remedy, "%s has no decision whose note could change", who)
 	}
 	return nil
@@ -53,14 +53,15 @@ func checkShard(wanted decision.Adjustment, student students.Student, m manifest
 // checkGradeChange refuses to change a grade that does not exist.
 func (s decider) checkGradeChange(wanted decision.Adjustment, student students.Student, m manifest.Manifest) error {
 	who := student.Person().Label()
-	measured := decision.Adjustment{}.Score(s.Store.Shown[student.ID], m.Total)
 	switch {
 	case !wanted.ChangesGrade():
 		return nil
 	case slices.Contains(m.Ungraded, student.ID):
 		return session.RequestError("run batch first", "%s has no current result", who)
-	case wanted.Deduct != nil && wanted.Program == "" && measured == nil:
+	case wanted.Deduct != nil && wanted.Program == "" && !s.Store.Shown[student.ID].HasScore():
 		return session.RequestError("give --points instead", "%s has no score to deduct from", who)
+	case wanted.Late != nil && !hasSubmission(student, m):
+		return session.RequestError("give --points instead", "%s has no submission", who)
 	}
 	return nil
 }

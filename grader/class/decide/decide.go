@@ -19,7 +19,8 @@ import (
 // A Request holds the arguments of "isrgrade decide".
 type Request struct {
 	IDs []string // the students, named as in [Scope.Only]; they need not have a submission
-	// Adjustment holds the parts to set: points or a deduction, a program, a note. A part that it leaves empty
+	// Adjustment holds the parts to set: points or a deduction, the lateness, a program, a note.
+	// A part that it leaves empty
 	// keeps its earlier value, except that Points replaces a deduction. Without Undo, a deduction is refused if it
 	// would replace points or another deduction.
 	Adjustment decision.Adjustment
@@ -123,11 +124,7 @@ func (s decider) addCommands(
 	for _, student := range found {
 		facts := before.CommandFacts(student.ID, preview.Shown[student.ID], request.Adjustment, request.Undo)
 		s.record(request, student, m, facts)
-		shown := before.Shown[student.ID]
-		if slices.Contains(m.Ungraded, student.ID) {
-			shown = decision.Facts{}
-		}
-		effect := effectOf(student, before.Commands[student.ID], s.Store.Commands[student.ID], m, shown)
+		effect := s.effectOf(student, before.Commands[student.ID], s.Store.Commands[student.ID], m)
 		if request.Adjustment.Note != "" {
 			effect.KeptNote = ""
 		}
@@ -170,7 +167,7 @@ func (s decider) record(request Request, student students.Student, m manifest.Ma
 		return
 	}
 	record := decision.Record{Kind: decision.Undone, Student: student.Identity(), Facts: facts, Stamp: s.Stamp}
-	if request.Undo {
+	if request.Undo && s.Store.Commands[student.ID].Exists() {
 		s.Store.Add(record)
 	}
 	if request.onlyUndoes() {
@@ -184,12 +181,11 @@ func (s decider) record(request Request, student students.Student, m manifest.Ma
 	s.Store.Add(record)
 }
 
-func effectOf(
-	student students.Student, old, next decision.Record, m manifest.Manifest, shown decision.Facts,
-) Effect {
+func (s decider) effectOf(student students.Student, old, next decision.Record, m manifest.Manifest) Effect {
 	was, now := old.Adjustment, next.Adjustment
 	effect := Effect{
-		Student: student.Person(), Before: was.Score(shown, m.Total), After: now.Score(shown, m.Total), Total: m.Total,
+		Student: student.Person(), Before: s.FinalScore(student, was, m), After: s.FinalScore(student, now, m),
+		Total:   m.Total,
 		IsGroup: len(student.Members) > 1, Was: old.In(m.Total).Describe(), Does: next.In(m.Total).Describe(),
 		Pending: m.IsPending(student.ID, next.Adjustment.Program),
 	}

@@ -53,7 +53,7 @@ func (s decider) checkDeduction(request Request, found []students.Student, u ses
 		}
 		for _, meant := range meanings {
 			effect := meant.effect
-			if score := meant.decision.Score(s.Store.Shown[student.ID], u.Total); score != nil {
+			if score := s.FinalScore(student, meant.decision, s.Previous); score != nil {
 				effect += ", which gives " + score.String()
 			}
 			flags := append([]string{"--undo"}, u.FlagsOf(meant.decision)...)

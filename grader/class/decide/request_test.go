@@ -171,7 +171,7 @@ func TestWhatADecisionSaysOfTheLastOne(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			old, next := decision.Record{Adjustment: test.old}, decision.Record{Adjustment: test.next}
-			got := effectOf(students.Student{}, old, next, manifest.Manifest{}, decision.Facts{Score: "100"})
+			got := decider{new(session.Session)}.effectOf(students.Student{}, old, next, manifest.Manifest{})
 			if got.Replaced != test.replaced || got.KeptNote != test.note {
 				t.Errorf("got %+v, want Replaced %q and KeptNote %q", got, test.replaced, test.note)
 			}

@@ -120,7 +120,7 @@ func (s *Session) ForReports(m manifest.Manifest) pages.Input {
 			result.Edition = cmp.Or(m.Edition, result.Edition)
 		}
 		result.Result = m.WithoutSeed(result.Result).WithSettingsCompared(m.PublicDigests)
-		return s.adjustmentOf(submissions[id]).ApplyAndReview(result, m.Total, decisions[id].Outdated()), err
+		return s.adjustmentOf(submissions[id]).ApplyAndReview(result, m.Terms(), decisions[id].Outdated()), err
 	}
 	// A file that was handed in alone is stored under a neutral name, so restore the name that the student gave it.
 	class.Source = func(id string) result.Source {
@@ -128,7 +128,7 @@ func (s *Session) ForReports(m manifest.Manifest) pages.Input {
 	}
 	class.Inputs = func(id string) string {
 		at := s.Journal.ByID[id]
-		return digestOf(s.Key.Grader, m.PublicDigests, m.HasSeed(), m.Edition, m.Total, at.KeyDigest, at.Offset,
+		return digestOf(s.Key.Grader, m.PublicDigests, m.HasSeed(), m.Edition, m.Terms(), at.KeyDigest, at.Offset,
 			collect.ToStored([]collect.Submission{submissions[id]}), s.adjustmentOf(submissions[id]), decisions[id].Outdated())
 	}
 	return class
@@ -180,7 +180,7 @@ func (s *Session) currentFacts(m manifest.Manifest, submissions []collect.Submis
 		if err != nil {
 			return nil, err
 		}
-		decided := s.adjustmentOf(submission).Apply(measured, m.Total)
+		decided := s.adjustmentOf(submission).Apply(measured, m.Terms())
 		index.Summaries = append(index.Summaries, attention.Summarize(decided))
 		all[submission.ID] = decision.Facts{}
 		if !submission.IsPlaceholder() {
@@ -189,7 +189,7 @@ func (s *Session) currentFacts(m manifest.Manifest, submissions []collect.Submis
 			all[submission.ID] = decision.Facts{
 				Files: s.Keys[submission.ID].Content, Score: ScoreText(measured.Result),
 				Members: memberNames(submission), Late: measured.Late, Draft: isDraft,
-				MayBeLate: m.Roster.PossibleLateness(submission.ID),
+				HasRule: m.Late != nil,
 			}
 		}
 	}

@@ -22,6 +22,7 @@ func (p Scope) OfRun(m manifest.Manifest) Scope {
 	p.Roster = m.Roster
 	p.Shard = m.Shard
 	p.Total = m.Total
+	p.Late = m.Late
 	return p
 }
 

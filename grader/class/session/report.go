@@ -15,14 +15,16 @@ type Change struct {
 	// Why names the inputs that changed, such as "program" or "cases". It is empty if nothing changed and
 	// batch.Plan.Regrade forced the new grading.
 	Why         []string
-	OnlyWeights bool // the stored result was rescored, and no program ran
-	// FinalBefore and FinalAfter are the scores with the instructor's decision.
+	OnlyWeights bool // the score was computed from the stored result, and no program ran
+	// FinalBefore and FinalAfter are the scores with the late rule and the instructor's decision.
 	FinalBefore, FinalAfter result.Points
 	HadNoScore, HasNoScore  bool // whether they do not exist, because the grader failed
 }
 
 // Moved reports whether the grade changed.
-func (c Change) Moved() bool { return c.Before != c.After || c.OldVerdict != c.NewVerdict }
+func (c Change) Moved() bool {
+	return c.Before != c.After || c.FinalBefore != c.FinalAfter || c.OldVerdict != c.NewVerdict
+}
 
 // Report is the outcome of a run.
 type Report struct {

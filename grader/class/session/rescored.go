@@ -7,6 +7,7 @@ import (
 
 	"isrgrade/grader/class/collect"
 	"isrgrade/grader/class/record/assessment"
+	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/store/journal"
 	"isrgrade/grader/class/store/manifest"
@@ -134,12 +135,16 @@ func (u *Update) rescoredStudents() ([]students.Person, error) {
 	return people, nil
 }
 
-// withDecisions applies the student's decision to a result of the last run, and to one of this run.
+// withDecisions applies the late rule and the student's decision to a result of the last run, and to one of this
+// run.
 func (u *Update) withDecisions(submission collect.Submission, old, next result.Result) (was, now assessment.Assessment) {
 	s := u.Session
 	last := s.Store.Commands[submission.ID].Adjustment
-	was = last.Apply(submission.Assess(old), s.Scope.Total)
-	return was, s.adjustmentOf(submission).Apply(submission.Assess(next), s.Scope.Total)
+	before := submission.Assess(old)
+	before.Late = s.Store.Shown[submission.ID].Late
+	was = last.Apply(before, decision.Terms{Total: s.Scope.Total, Rule: s.Previous.Late})
+	terms := decision.Terms{Total: s.Scope.Total, Rule: s.Scope.Late}
+	return was, s.adjustmentOf(submission).Apply(submission.Assess(next), terms)
 }
 
 // SettingNames names the settings in which this run differs from a stored result.

@@ -3,6 +3,7 @@ package session
 import (
 	"isrgrade/grader/class/collect"
 	"isrgrade/grader/class/platform/mirror"
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/report/pages"
 	"isrgrade/grader/class/store/manifest"
@@ -25,6 +26,7 @@ type Scope struct {
 	Track        string            // the id of the exercise
 	Tracks       report.Tracks     // for drawing traces on the pages
 	Total        result.Total      // the assignment's points
+	Late         *late.Rule        // nil if lateness costs nothing
 	Grading      submission.Grader // empty unless the session grades
 	SettingsKept bool              // the stored settings apply, because the user gave none
 	Feedback     pages.Platform    // the platform for which the feedback archive is written; "" for none

@@ -152,9 +152,6 @@ func (m *StoredState) RestoreNames(submissions []collect.Submission) *students.R
 			submission.Name = stored.Name
 			submission.Keys = stored.Keys // Keys are the student's ids in the roster
 			submission.Members = stored.Members
-			if submission.Program == stored.Program { // the same upload as in the last run
-				submission.Late = cmp.Or(submission.Late, stored.Late)
-			}
 		}
 	}
 	// Unknown lists submissions that are not in the roster, and Missing students without a submission.

@@ -1,6 +1,7 @@
 package session
 
 import (
+	"cmp"
 	"slices"
 
 	"isrgrade/grader/class/platform/sheetroute"
@@ -50,6 +51,9 @@ func (u Unit) FlagsOf(o decision.Adjustment) []string {
 	}
 	if o.Points != nil && number > u.Total.Max() {
 		flags = append(flags, "--bonus")
+	}
+	if o.Late != nil {
+		flags = append(flags, "--late", cmp.Or(o.Late.String(), "0"))
 	}
 	if o.Program != "" {
 		flags = append(flags, "--program", o.Program)

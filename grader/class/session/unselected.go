@@ -73,10 +73,6 @@ func withKept(gaps, last *students.RosterGaps, submission students.Student) *stu
 	rest.Missing = slices.DeleteFunc(slices.Clone(gaps.Missing), isAuthor)
 	isKept := func(p students.Person) bool { return p.ID == submission.ID }
 	rest.Drafts = slices.DeleteFunc(slices.Clone(gaps.Drafts), isKept)
-	rest.MayBeLate = slices.DeleteFunc(slices.Clone(gaps.MayBeLate), isKept)
-	if note := last.PossibleLateness(submission.ID); note != "" {
-		rest.MayBeLate = append(rest.MayBeLate, students.Person{ID: submission.ID, Note: note})
-	}
 	if last != nil && slices.ContainsFunc(last.Drafts, isKept) {
 		rest.Drafts = append(rest.Drafts, submission.Person())
 	}

@@ -78,17 +78,26 @@ func (u *Update) Record(submission collect.Submission, key journal.Key, r result
 			return s.Journal.Add(submission.ID, key, next)
 		}
 		changed := key.Diff(oldKey)
-		finalBefore, finalAfter := u.withDecisions(submission, old.Result, r)
-		u.changes = append(u.changes, Change{
-			ID: submission.ID, Name: submission.Name,
-			Before: old.Result.In(s.Scope.Total).Score, After: r.In(s.Scope.Total).Score,
-			FinalBefore: finalBefore.Score(), FinalAfter: finalAfter.Score(),
-			HadNoScore: !finalBefore.HasScore(), HasNoScore: !finalAfter.HasScore(),
-			OldVerdict: old.Verdict, NewVerdict: r.Verdict, Why: reasonsOfChange(changed, old.Result, r),
-			OnlyWeights: slices.Equal(changed, []journal.Part{journal.Weights}),
-		})
+		change := u.changeOf(submission, old.Result, r)
+		change.Why = append(reasonsOfChange(changed, old.Result, r), change.Why...)
+		change.OnlyWeights = slices.Equal(changed, []journal.Part{journal.Weights})
+		u.changes = append(u.changes, change)
 	}
 	return s.Journal.Add(submission.ID, key, next)
+}
+
+// changeOf compares a submission's score in the last run, which had the result old, with that in this run.
+func (u *Update) changeOf(submission collect.Submission, old, next result.Result) Change {
+	was, now := u.withDecisions(submission, old, next)
+	change := Change{
+		ID: submission.ID, Name: submission.Name, Before: was.Result.Score, After: now.Result.Score,
+		FinalBefore: was.Score(), FinalAfter: now.Score(), HadNoScore: !was.HasScore(), HasNoScore: !now.HasScore(),
+		OldVerdict: old.Verdict, NewVerdict: next.Verdict,
+	}
+	if was.LateDeduction() != now.LateDeduction() {
+		change.Why = u.lateReasons(submission)
+	}
+	return change
 }
 
 // reasonsOfChange names the parts of a key that have changed. One digest covers the weights and the output penalty, so
@@ -149,6 +158,9 @@ func (u *Update) differsOnlyInChoice(submission collect.Submission, digest strin
 func (u *Update) Complete(m manifest.Manifest) (_ manifest.Manifest, err error) {
 	s := u.Session
 	u.acceptOwnChanges(m)
+	if err := u.noteLateChanges(); err != nil {
+		return m, err
+	}
 	m.Rescored, err = u.rescoredStudents()
 	m.EarlierScores, m.Ungraded = u.EarlierScores, slices.DeleteFunc(collect.IDs(s.Submissions), s.HasResult)
 	return m, err

@@ -35,7 +35,7 @@ type Platform struct {
 	// run_autograder to set PATH, because an update keeps that script if the instructor has edited it.
 	Tools string
 	// Write writes the result file. A result with the verdict judge_error scores zero.
-	Write func(w io.Writer, r result.Result, show result.Show) error
+	Write func(w io.Writer, s Submission) error
 }
 
 // FindPlatform returns the named platform. The argument visibility is one of [Visibilities]. The argument
@@ -46,12 +46,15 @@ func FindPlatform(name, visibility string, log io.Writer) (Platform, error) {
 	}
 	switch name {
 	case "gradescope":
-		write := func(w io.Writer, r result.Result, show result.Show) error {
+		write := func(w io.Writer, s Submission) error {
+			r := s.Result.In(s.Terms.Total)
 			if r.Verdict == result.JudgeError {
 				return report.WriteGradescopeFault(w, r.Error)
 			}
 			writeForInstructor(log, r)
-			return report.WriteGradescope(w, r, report.GradescopeOptions{Show: show, Hidden: visibility})
+			options := s.lateOptions()
+			options.Show, options.Hidden = s.Show, visibility
+			return report.WriteGradescope(w, r, options)
 		}
 		return Platform{
 			Deadline: GradescopeDeadline, ShowsHidden: visibility == "visible",
@@ -59,11 +62,12 @@ func FindPlatform(name, visibility string, log io.Writer) (Platform, error) {
 		}, nil
 	case "classroom50":
 		submitted, err := classroom50Submission(os.Getenv, time.Now())
-		write := func(w io.Writer, r result.Result, show result.Show) error {
+		write := func(w io.Writer, s Submission) error {
+			r := s.Result.In(s.Terms.Total)
 			if r.Verdict != result.JudgeError { // the job's log is where a student reads what failed
 				// The log disables GitHub's workflow commands until this token appears. The token is random, so that a
 				// program cannot print it and then inject commands through its output.
-				if err := report.WriteGitHub(log, result.Conceal(r, show), report.Options{}, rand.Text()); err != nil {
+				if err := report.WriteGitHub(log, result.Conceal(r, s.Show), report.Options{}, rand.Text()); err != nil {
 					return err
 				}
 			}

@@ -18,6 +18,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/result"
 	"isrgrade/internal/suggest"
@@ -64,19 +65,22 @@ func run(c *console.Console, ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	var r result.Result
-	var show result.Show
+	// Grading may drop the privileges that reading Gradescope's files takes.
+	graded := autograde.Submission{Late: autograde.GradescopeLateness(ctx.Args().First())}
 	if judgeErr == nil {
-		r, show, judgeErr = gradeOnPlatform(c, ctx, cfg, platform, file)
+		var settings config.Settings
+		graded.Result, settings, judgeErr = gradeOnPlatform(c, ctx, cfg, platform, file)
+		graded.Show = settings.Show
+		graded.Terms = decision.Terms{Total: settings.Total, Rule: settings.Late}
 	}
-	if judgeErr == nil && r.Verdict == result.JudgeError {
-		judgeErr = exit.VerdictError(r)
+	if judgeErr == nil && graded.Result.Verdict == result.JudgeError {
+		judgeErr = exit.VerdictError(graded.Result)
 	}
 	if judgeErr != nil {
-		r = result.Result{Verdict: result.JudgeError, Error: judgeErr.Error()}
+		graded = autograde.Submission{Result: result.Result{Verdict: result.JudgeError, Error: judgeErr.Error()}}
 	}
 	var text bytes.Buffer
-	if err := platform.Write(&text, r, show); err != nil {
+	if err := platform.Write(&text, graded); err != nil {
 		return err
 	}
 	if err := file.Write(text.Bytes()); err != nil {
@@ -85,26 +89,26 @@ func run(c *console.Console, ctx *cli.Context) error {
 	return judgeErr
 }
 
-// gradeOnPlatform returns the result, and what the student may see of the hidden cases.
+// gradeOnPlatform returns the result of 100 points, and the settings that it was graded with.
 func gradeOnPlatform(
 	c *console.Console, ctx *cli.Context, cfg config.Config, platform autograde.Platform, results *outfile.Report,
-) (result.Result, result.Show, error) {
+) (result.Result, config.Settings, error) {
 	deadlineCtx, cancel := context.WithTimeout(ctx.Context, platform.Deadline)
 	defer cancel()
 	if platform.Tools != "" {
 		if err := os.Setenv("PATH", platform.Tools+string(os.PathListSeparator)+os.Getenv("PATH")); err != nil {
-			return result.Result{}, "", err
+			return result.Result{}, config.Settings{}, err
 		}
 	}
 	// No entries are given, so that one submission cannot choose its dialect.
 	settings, err := setup.ClassSettings(deadlineCtx, cfg, nil)
 	if err != nil {
-		return result.Result{}, "", err
+		return result.Result{}, settings, err
 	}
 	request := setup.Request{Command: setup.Autograde, Fresh: ctx.Bool("fresh"), ShowsHidden: platform.ShowsHidden}
 	grader, err := setup.NewGrader(deadlineCtx, cfg, settings, request)
 	if err != nil {
-		return result.Result{}, "", err
+		return result.Result{}, settings, err
 	}
 	job := autograde.Job{
 		Grader: grader, Level: settings.Confine, Folder: ctx.Args().First(), Results: results,
@@ -116,5 +120,5 @@ func gradeOnPlatform(
 	}
 	defer c.DelayExit()() // Ctrl-C waits for this function to return
 	result, err := job.Grade(deadlineCtx)
-	return result.In(settings.Total), settings.Show, err
+	return result, settings, err
 }

@@ -94,6 +94,9 @@ func run(c *console.Console, ctx *cli.Context) error {
 	if err := cmp.Or(inputs.CheckFolder(ctx.String("output")), checkNotEmpty(folder, submissions)); err != nil {
 		return err
 	}
+	if err := checkNoPenalty(cfg, submissions); err != nil {
+		return err
+	}
 	plan, err := batchPlan(c, ctx, cfg, state, folder, submissions)
 	if err != nil {
 		return err
@@ -196,7 +199,7 @@ func batchPlan(
 		cfg.HiddenAdvice()))
 	return batch.Plan{
 		Site: site, Title: cmp.Or(cfg.Title, defaultTitle(folder, found)), Date: time.Now().Format(time.DateOnly),
-		Folder: config.Absolute(found.Folder), Submissions: found.Submissions, Total: settings.Total,
+		Folder: config.Absolute(found.Folder), Submissions: found.Submissions, Total: settings.Total, Late: settings.Late,
 		Students: students.roster, Roster: students.unmatched, Mirror: found.Mirror,
 		Track: cfg.Track, Tracks: config.FindTrack, Cases: store.Sets, Grading: grading, Warnings: settings.Warnings,
 		Shard: shard, Only: ctx.StringSlice("only"), Regrade: ctx.Bool("regrade"), Jobs: settings.Jobs,

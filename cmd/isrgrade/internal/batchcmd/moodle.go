@@ -1,8 +1,10 @@
 package batchcmd
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/urfave/cli/v2"
 
@@ -76,4 +78,15 @@ func mirrorStudents(cfg config.Config, state *session.StoredState, found collect
 	}
 	s.roster, s.unmatched, err = found.MirrorRoster()
 	return s, err
+}
+
+// checkNoPenalty refuses a late rule for an assignment in which Moodle deducts points for late work itself.
+func checkNoPenalty(cfg config.Config, found collect.Listing) error {
+	hasPenalty := func(s collect.Submission) bool { return s.Late.HasPenalty }
+	if cfg.Late == (config.Late{}) || !slices.ContainsFunc(found.Submissions, hasPenalty) {
+		return nil
+	}
+	const text = "Moodle's own late penalty is on for this assignment, so with the key late, students would lose " +
+		`points twice; remove the key from %s, or switch "Grade penalties" off in the assignment's settings`
+	return usage.Errorf(text, cmp.Or(cfg.SettingsFile(), config.FileName))
 }

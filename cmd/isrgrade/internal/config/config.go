@@ -45,6 +45,8 @@ type Config struct {
 	// OutputPenalty is the most that faults of output cost, as a percentage. If it is empty, the default
 	// applies; see [Config.WithOutputPenalty].
 	OutputPenalty weight `yaml:"output-penalty,omitempty"`
+	// Late applies in batch, and in the autograder for Gradescope.
+	Late Late `yaml:"late,omitempty"`
 
 	// Only the batch command uses the following fields.
 	Locate bool   `yaml:"locate,omitempty"` // whether to search for the faulty line

@@ -61,6 +61,7 @@ func Keys() []Key {
 		{Name: "strict", Flag: "strict", Traits: public},
 		{Name: "limits", Flag: "timeout", Traits: public},
 		{Name: result.OutputPenaltyKey, Traits: public},
+		{Name: manifest.LateKey, Traits: private},
 		{Name: "show", Flag: "show", Traits: Exported | Stored},
 		// The next two are not stored. A sandbox that was turned off for one run must not stay off, and the number of jobs
 		// depends on the machine.

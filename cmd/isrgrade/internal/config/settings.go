@@ -14,6 +14,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader"
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/result"
 	"isrgrade/internal/yamlfile"
@@ -43,6 +44,7 @@ type Settings struct {
 	Warnings []string      // likely mistakes in the user's cases; see [Warnings]
 	Options  grader.Options
 	Total    result.Total
+	Late     *late.Rule // nil if lateness costs nothing
 	Show     result.Show
 	Confine  runner.Level
 	Jobs     int
@@ -119,6 +121,9 @@ func (c *Config) Validate() (Settings, error) {
 		settings.Seed = c.Suites.Random.Seed
 	}
 	var err error
+	if settings.Late, err = c.LateRule(); err != nil {
+		return settings, err
+	}
 	if settings.Show, err = result.ParseShow(c.Show); err != nil {
 		return settings, c.errorAt("show", "it sets what students see of hidden cases", "%v", err)
 	}
@@ -131,7 +136,7 @@ func (c *Config) Validate() (Settings, error) {
 	if settings.Options.Limits, err = c.limits(); err != nil {
 		return settings, err
 	}
-	decimalKeys := []string{manifest.TotalKey, "weights", result.OutputPenaltyKey}
+	decimalKeys := []string{manifest.TotalKey, "weights", result.OutputPenaltyKey, manifest.LateKey}
 	verbatimKeys := []string{"title", "roster", "overrides"}
 	return settings, usage.Wrap(c.file.CheckNumbers(decimalKeys, verbatimKeys))
 }

@@ -267,10 +267,11 @@ func changeNotes(change session.Change) string {
 	if len(change.Why) > 0 {
 		notes = append(notes, "changed: "+strings.Join(change.Why, ", "))
 	}
-	if change.FinalBefore != change.Before || change.FinalAfter != change.After {
+	isAdjusted := change.FinalBefore != change.Before || change.FinalAfter != change.After
+	if isAdjusted && change.Before != change.After {
 		before := scoreText(change.Before, change.OldVerdict == result.JudgeError)
 		after := scoreText(change.After, change.NewVerdict == result.JudgeError)
-		notes = append(notes, fmt.Sprintf("without your decision: %s -> %s", before, after))
+		notes = append(notes, fmt.Sprintf("measured: %s -> %s", before, after))
 	}
 	if len(notes) == 0 {
 		return ""

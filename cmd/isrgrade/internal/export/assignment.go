@@ -73,6 +73,13 @@ func (a Assignment) WithoutHidden(ctx context.Context) (Assignment, error) {
 	return a, err
 }
 
+// WithoutLateRule returns the assignment for an export that knows no due date, and reports whether it had a rule.
+func (a Assignment) WithoutLateRule() (_ Assignment, hadRule bool) {
+	hadRule = a.config.Late != config.Late{}
+	a.config.Late = config.Late{}
+	return a, hadRule
+}
+
 // HasHidden reports whether the assignment has hidden cases.
 func (a Assignment) HasHidden() bool { return a.config.HasHidden() }
 

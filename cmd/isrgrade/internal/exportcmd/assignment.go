@@ -95,6 +95,11 @@ func publicAssignment(ctx *cli.Context, d export.Destination) (export.Assignment
 		public.Notes = append(public.Notes,
 			"the hidden cases are left out, because students can read this export; isrgrade batch grades with them.")
 	}
+	public, hadRule := public.WithoutLateRule()
+	if hadRule && d.Kind == "classroom50" {
+		public.Notes = append(public.Notes,
+			"the late rule is left out, so the scores in Classroom 50 have no deduction; isrgrade batch applies it.")
+	}
 	return public, err
 }
 

@@ -23,6 +23,8 @@ track: %s
 %s# Faults of output, such as a debug print, cost at most 10%% of the points,
 # or all of them with "strict: true". To set another percentage:
 # output-penalty: 20
+# Lateness costs nothing. To deduct points, and give none after three days:
+# late: {deduct: 10%%, per: day, grace: 15m, until: 3d}
 suites:
   # The edition of the built-in cases. Keep it while the assignment runs.
   edition: %d

@@ -1,6 +1,7 @@
 package gradeplan
 
 import (
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/record/uploaded"
 	"isrgrade/grader/result"
@@ -55,7 +56,7 @@ type Status struct {
 	IsHandedIn bool // there is a draft or a submission, perhaps in an earlier attempt
 	IsReopened bool // an earlier attempt was handed in, and the new one is still empty
 	NeedsGrade bool // the platform shows a mark for ungraded work in place of the grade, or beside it
-	IsLate     bool
+	Late       late.Lateness
 	// HasChangedWork is set if the platform knows that its work is not the version that was graded.
 	HasChangedWork bool
 	// HasEarlierGrade is set if the newest attempt has no grade, and the gradebook still has that of an earlier one.

@@ -189,7 +189,7 @@ func (p *planner) deductionIfLate(it *Item) result.Points {
 		return 0
 	}
 	scored := it.Scored[0]
-	if scored.Late == "" && !p.isLate[scored.ID] || scored.PointsSet {
+	if !scored.Lateness().IsLate() && !p.lateness[scored.ID].IsLate() || scored.PointsSet {
 		return 0
 	}
 	return scored.Result.Score - scored.Score()

@@ -6,6 +6,7 @@ import (
 
 	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/uploaded"
 	"isrgrade/internal/lists"
 )
@@ -18,7 +19,7 @@ func (p *planner) conclude() {
 	var rows []uploaded.Row
 	var entries []decision.Entry
 	p.sharers = map[string]int{}
-	p.isLate = map[string]bool{}
+	p.lateness = map[string]late.Lateness{}
 	for at := range p.plan.Items {
 		it := &p.plan.Items[at]
 		p.identify(it)
@@ -27,12 +28,12 @@ func (p *planner) conclude() {
 			row.ID = id
 			rows = append(rows, row)
 			p.sharers[id]++
-			p.isLate[id] = p.isLate[id] || it.Status.IsLate
+			p.lateness[id] = p.lateness[id].With(it.Status.Late)
 		}
 		it.OtherWork = it.entriesOfOtherWork()
 		entries = append(entries, it.OtherWork...)
 	}
-	p.conclusions = p.class.Conclude(rows, entries)
+	p.conclusions = p.class.Conclude(rows, entries, p.lateness)
 	for at := range p.plan.Items {
 		it := &p.plan.Items[at]
 		counting := p.conclusions.Counting(it.allIDs)

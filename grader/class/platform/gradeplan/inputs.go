@@ -3,6 +3,7 @@ package gradeplan
 import (
 	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/record/uploaded"
 	"isrgrade/grader/class/report/attention"
@@ -29,7 +30,7 @@ type ClassWork struct {
 	// FindID returns the id of the submission that a name from the user refers to. It may be nil.
 	FindID func(name string) (string, error)
 	// Conclude is the [attention.Index.ConcludeWith] of the class. It is required.
-	Conclude func([]uploaded.Row, []decision.Entry) attention.Conclusions
+	Conclude func([]uploaded.Row, []decision.Entry, map[string]late.Lateness) attention.Conclusions
 }
 
 // A History is what the output folder remembers of the platform's grades.

@@ -12,6 +12,7 @@ package gradeplan
 import (
 	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/record/uploaded"
 	"isrgrade/grader/class/report/attention"
@@ -106,9 +107,9 @@ type planner struct {
 	plan    Plan
 
 	conclusions  attention.Conclusions
-	sharers      map[string]int  // the number of students who have each id
-	isLate       map[string]bool // whether the platform calls some author of a submission late, by id
-	noZeroForAll NoZero          // set if some work may be anybody's
+	sharers      map[string]int           // the number of students who have each id
+	lateness     map[string]late.Lateness // what the platform says of each submission, by id
+	noZeroForAll NoZero                   // set if some work may be anybody's
 }
 
 // Make returns the plan. Its errors are *MaximumError, *NameError and *ReplaceError.

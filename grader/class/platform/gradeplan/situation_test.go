@@ -10,6 +10,7 @@ import (
 	"isrgrade/grader/class/platform/planreport"
 	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/record/uploaded"
 	"isrgrade/grader/class/report/attention"
@@ -140,8 +141,11 @@ func (s situation) ann() gradeplan.Student {
 	ann.Status = gradeplan.Status{
 		HasNothing: s.showsWork && !s.handedIn, IsHandedIn: s.handedIn, MayHandIn: s.mayHandIn,
 		HasOwnDueDate: s.ownDueDate,
-		IsReopened:    s.reopened, IsLate: s.lateOnPlatform, HasEarlierGrade: s.earlierGrade,
+		IsReopened:    s.reopened, HasEarlierGrade: s.earlierGrade,
 		NeedsGrade: s.cell == "Needs Grading", HasExtension: s.extension != "", HasChangedWork: s.changedWork,
+	}
+	if s.lateOnPlatform {
+		ann.Status.Late = late.Marked()
 	}
 	ann.Grade = gradeOf(strings.TrimPrefix(s.cell, "Needs Grading"))
 	ann.Grade.Step = s.step
@@ -173,7 +177,7 @@ func (s situation) class(known uploaded.Rows) gradeplan.ClassWork {
 	}
 	class.Conclude = index.ConcludeWith
 	if s.held {
-		class.Conclude = func([]uploaded.Row, []decision.Entry) attention.Conclusions {
+		class.Conclude = func([]uploaded.Row, []decision.Entry, map[string]late.Lateness) attention.Conclusions {
 			return attention.Conclusions{"5": {Hold: attention.Hold{{Problem: "handed in again"}}}}
 		}
 	}
@@ -199,7 +203,7 @@ func (s situation) results() []assessment.Assessment {
 		r.Result.Score, r.FinalScore = 9000, new(r.Score())
 	}
 	if s.late {
-		r.Late = "late"
+		r.Late = late.FromCell("late")
 	}
 	return append([]assessment.Assessment{r}, s.others...)
 }

@@ -48,6 +48,7 @@ type columns struct {
 	keys                      []keyColumn
 	name, firstName, lastName int
 	identifier, late          int
+	submissionID, commit      int
 	groups                    []int // the Group column or, if its title is unknown, all candidates for it
 }
 
@@ -71,7 +72,10 @@ func findColumns(header table.Row) columns {
 		firstName:  find("first name", "firstname", "given name", "vorname", "prénom", "voornaam"),
 		lastName:   find("last name", "lastname", "surname", "family name", "nachname", "nom", "achternaam"),
 		identifier: find("identifier"),
-		late:       find("late", "lateness", "lateness (h:m:s)"),
+		late:       find("late", "lateness", "lateness (h:m:s)", "late submission"),
+
+		submissionID: find("submission id"),
+		commit:       find("commit"),
 	}
 	if at := find("group", "gruppe", "groupe", "grupo", "gruppo", "groep", "grup"); at >= 0 {
 		c.groups = []int{at}

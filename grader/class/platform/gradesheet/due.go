@@ -32,7 +32,7 @@ func (l *List) markOwnDueDates() {
 		}
 		l.Students[i].OwnDueDate = cmp.Or(due, noDueDate)
 		if due == "" && l.IsWorksheet() {
-			l.Students[i].Late, l.Students[i].MayBeLate = "", student.Late
+			l.Students[i].Late = student.Late.AtMost()
 		}
 	}
 }

@@ -73,8 +73,8 @@ func TestOnlyAWorksheetsRowWithoutADueDateLeavesLatenessOpen(t *testing.T) {
 		{"a roster", "ID,Due date,Late\n1,@,yes\n2," + usual + ",\n", "", true},
 	} {
 		got := read(t, strings.Replace(test.list, "@", test.due, 1)).Students[0]
-		if (got.Late != "") != test.isLate || (got.MayBeLate != "") == test.isLate {
-			t.Errorf("%s: is late by %q, and may be by %q", test.name, got.Late, got.MayBeLate)
+		if got.Late.IsLate() != test.isLate || got.Late.Max == 0 {
+			t.Errorf("%s: is late by %q", test.name, got.Late)
 		}
 	}
 }
@@ -98,7 +98,7 @@ func TestTheStatusAndTheNamesAreToldFromSimilarColumns(t *testing.T) {
 		if test.header == "" {
 			text = strings.ReplaceAll(text, ",,", ",")
 		}
-		if got := read(t, text).Students[0]; got.Name != test.name || got.Late != test.late || got.Reopened {
+		if got := read(t, text).Students[0]; got.Name != test.name || got.Late.String() != test.late || got.Reopened {
 			t.Errorf("%s: got %+v", test.situation, got)
 		}
 	}

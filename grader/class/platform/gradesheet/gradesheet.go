@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/internal/table"
 	"isrgrade/internal/inputfile"
 	"isrgrade/internal/lists"
@@ -31,12 +32,15 @@ type List struct {
 
 // Student is one student of a roster or grade sheet. It is read from a row that has an id, a login or an email address.
 type Student struct {
-	Row              table.Row
-	DisplayID        string   // the first of the student's ids, exactly as the table writes it
-	Keys             []string // ids, logins and email addresses
-	Name, Email      string
-	Identifier, Late string // the cells in the columns titled "Identifier" and "Late"
-	IsTest           bool   // the account that Canvas adds when an instructor opens the Student View
+	Row         table.Row
+	DisplayID   string   // the first of the student's ids, exactly as the table writes it
+	Keys        []string // ids, logins and email addresses
+	Name, Email string
+	Identifier  string // the cell in the column titled "Identifier"
+	IsTest      bool   // the account that Canvas adds when an instructor opens the Student View
+	// Late is about the version of the work that Gradescope's SubmissionID, or Classroom 50's link to a Commit, names.
+	Late                 late.Lateness
+	SubmissionID, Commit string
 	// The remaining fields come from Moodle's grading worksheet.
 	Status       string
 	NoSubmission bool   // the status is a known phrase for "nothing was handed in"
@@ -50,7 +54,6 @@ type Student struct {
 	GradeDate    string // the date of the last change to the grade or feedback; "-" without one
 	HasGradeDate bool   // somebody has saved a grade or feedback
 	OwnDueDate   string // the student's due date or "none", if it is not that of the class and may not have passed
-	MayBeLate    string // takes the place of Late if OwnDueDate is "none"
 
 	parsedName personName // Name, parsed
 }
@@ -139,7 +142,11 @@ func (l *List) add(row table.Row) *inputfile.Error {
 		return inputfile.ErrorAt(row.Line, what, "put quotes around a cell that contains the separator")
 	}
 	c := l.columns
-	student := Student{Row: row, Identifier: row.Text(c.identifier), Late: row.Text(c.late)}
+	student := Student{Row: row, Identifier: row.Text(c.identifier)}
+	if c.late >= 0 {
+		student.Late = late.FromCell(row.Text(c.late))
+		student.SubmissionID, student.Commit = row.Text(c.submissionID), row.Text(c.commit)
+	}
 	student.Name = cmp.Or(row.Text(c.name), strings.TrimSpace(row.Text(c.firstName)+" "+row.Text(c.lastName)))
 	student.parsedName = parseName(student.Name)
 	student.IsTest = l.isTestStudent(student)

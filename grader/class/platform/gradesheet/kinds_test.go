@@ -184,7 +184,7 @@ func TestWhatAStatusSaysOfLatenessAndOfAZero(t *testing.T) {
 		const header = "Identifier,Status,Grade,Maximum Grade\n"
 		l := read(t, header+"Participant 1,\""+test.status+"\",,100\nParticipant 2,Submitted for grading,,100\n")
 		why, _ := l.WhyNoZero(l.Students[0])
-		if l.Students[0].Late != test.late || !strings.Contains(why, test.whyNoZero) ||
+		if l.Students[0].Late.String() != test.late || !strings.Contains(why, test.whyNoZero) ||
 			why != "" && test.whyNoZero == "" {
 			t.Errorf("%s: is late by %q, and gets no zero because %q", test.status, l.Students[0].Late, why)
 		}

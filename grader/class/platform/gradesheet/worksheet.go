@@ -8,6 +8,7 @@ import (
 	"strings"
 	"sync"
 
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/internal/table"
 )
 
@@ -176,7 +177,7 @@ func (w *Worksheet) findForeignStatus(rows []table.Row) {
 			state, _, _ := strings.Cut(text, statusSeparator)
 			return state == "" || strings.ContainsAny(state, "0123456789")
 		}
-		if !anyCell(rows, at, isOther) && anyCell(rows, at, func(text string) bool { return lateness(text) != "" }) {
+		if !anyCell(rows, at, isOther) && anyCell(rows, at, func(text string) bool { return latenessOf(text).IsLate() }) {
 			w.foreignStatusColumn = at
 		}
 	}
@@ -251,11 +252,11 @@ func (w Worksheet) fillStudent(student *Student) {
 	student.GradeDate = student.Row.Text(w.gradeDateColumn)
 	student.HasGradeDate = datePattern().MatchString(student.GradeDate)
 	// Moodle calls a reopened attempt late if it was reopened after the due date.
-	if student.HandedIn && !student.Reopened {
-		student.Late = cmp.Or(student.Late, lateness(student.Status))
+	if student.HandedIn && !student.Reopened && !student.Late.IsLate() {
+		student.Late = latenessOf(student.Status)
 	}
-	if !student.Reopened {
-		student.Late = cmp.Or(student.Late, lateness(student.Row.Text(w.foreignStatusColumn)))
+	if w.foreignStatusColumn >= 0 && !student.Reopened && !student.Late.IsLate() {
+		student.Late = latenessOf(student.Row.Text(w.foreignStatusColumn))
 	}
 	if status := cmp.Or(student.Status, student.Row.Text(w.foreignStatusColumn)); extensionPattern().MatchString(status) {
 		student.Extension = status
@@ -276,16 +277,16 @@ var (
 	extensionPattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`\d{4}|(?i:extension)`) })
 )
 
-// lateness returns "3 days 2 hours late" for "Submitted for grading - 3 days 2 hours late - Graded", and
-// "" for work that is on time. In every language, that part comes second and has a number with a unit
+// latenessOf reads "3 days 2 hours late" in "Submitted for grading - 3 days 2 hours late - Graded". Work without such
+// a part is on time. In every language, that part comes second and has a number with a unit
 // (see col_status in mod/assign/gradingtable.php). The only other parts with numbers describe an extension
 // or overdue work, and have a year or a colon.
-func lateness(status string) string {
+func latenessOf(status string) late.Lateness {
 	parts := strings.Split(status+" ", statusSeparator)
 	if len(parts) < 2 || !durationPattern().MatchString(parts[1]) || deadlinePattern().MatchString(parts[1]) {
-		return ""
+		return late.By(0)
 	}
-	return strings.TrimSpace(parts[1])
+	return late.FromWorksheet(strings.TrimSpace(parts[1]))
 }
 
 // isNo reports whether text is the word "no" in one of Moodle's languages.

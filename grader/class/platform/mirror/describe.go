@@ -1,12 +1,12 @@
 package mirror
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"time"
 
 	"isrgrade/grader/class/platform/moodle"
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/internal/intake/downloadname"
 	"isrgrade/internal/lists"
@@ -27,12 +27,11 @@ type description struct {
 	Index
 	roster []byte
 	files  map[string][]moodle.File // by the name of a submission's folder
-	late   map[int64]string         // by user id
 }
 
 // describe returns what the mirror of a class must hold.
 func (r reading) describe(earlier Earlier) *description {
-	d := &description{Title: r.class.Name, files: map[string][]moodle.File{}, late: map[int64]string{}}
+	d := &description{Title: r.class.Name, files: map[string][]moodle.File{}}
 	people := earlier.People(r.class)
 	section := new(Section)
 	for _, s := range r.class.Students {
@@ -59,7 +58,7 @@ func (r reading) describe(earlier Earlier) *description {
 	}
 	order := downloadname.IDOrder()
 	slices.SortFunc(d.Submissions, func(a, b students.Student) int { return order(a.ID, b.ID) })
-	d.roster = rosterOf(r.class, people, d.late)
+	d.roster = rosterOf(r.class, people)
 	return d
 }
 
@@ -107,42 +106,24 @@ func addAuthor(submission *students.Student, person students.Student, s moodle.S
 	submission.Aliases = []string{groupName(s)}
 }
 
-// addStatus notes whether the work is a draft, and whether it is late for one of its authors. If that student's date
+// addStatus notes whether the work is a draft, and how late it is for one of its authors. If that student's date
 // cannot be read, unchanged work stays as late as it was.
 func (d *description) addStatus(submission *students.Student, s moodle.Student, r reading, earlier Earlier) {
 	if s.Work.IsDraft() {
 		d.Gaps.Drafts = lists.AppendNew(d.Gaps.Drafts, students.Person{ID: submission.ID})
 	}
 	due, isKnown := r.due[s.UserID]
-	late := lateText(s.Work.Lateness(due))
+	own := late.Between(due, s.Work.TimeModified)
 	last := students.Index(earlier.Submissions, submission.ID)
-	if !isKnown && last >= 0 && earlier.Submissions[last].Version.Moodle == submission.Version.Moodle {
-		late = earlier.Submissions[last].Late
+	switch {
+	case isKnown:
+	case last >= 0 && earlier.Submissions[last].Version.Moodle == submission.Version.Moodle:
+		own = earlier.Submissions[last].Late
+	default:
+		own = late.Between(r.class.DueDate, s.Work.TimeModified).AtMost()
 	}
-	if guess := lateText(s.Work.Lateness(r.class.DueDate)); !isKnown && late == "" && guess != "" {
-		d.Gaps.MayBeLate = lists.AppendNew(d.Gaps.MayBeLate, students.Person{ID: submission.ID, Note: guess})
-	}
-	d.late[s.UserID] = late
-	submission.Late = cmp.Or(submission.Late, late)
-}
-
-// lateText words a delay as Moodle's worksheet does, so that a deduction stays current when a class changes its route.
-// It has the largest unit and the next one, as in "3 days 2 hours late".
-func lateText(delay time.Duration) (text string) {
-	const day = 24 * time.Hour
-	sizes := []time.Duration{365 * day, day, time.Hour, time.Minute, time.Second}
-	names := []string{"year", "day", "hour", "min", "sec"}
-	first := slices.IndexFunc(sizes, func(size time.Duration) bool { return delay >= size })
-	if first < 0 {
-		return ""
-	}
-	for i := first; i < min(first+2, len(sizes)); i++ {
-		if count := int64(delay / sizes[i]); count > 0 {
-			text += textfmt.Plural(count, names[i], names[i]+"s") + " "
-		}
-		delay %= sizes[i]
-	}
-	return text + "late"
+	submission.Late = submission.Late.With(own)
+	submission.Late.HasPenalty = r.class.GradePenalty == moodle.Yes
 }
 
 // dueNote says why some due dates are unknown, and what follows from that.

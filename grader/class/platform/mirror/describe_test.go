@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"isrgrade/grader/class/platform/moodle"
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/record/uploaded"
 )
@@ -29,12 +30,12 @@ func work(status string, afterDue time.Duration, size int) moodle.SubmissionReco
 
 func TestWhatIsSaidOfAStudent(t *testing.T) {
 	type facts struct {
-		late, mayBeLate, note      string
+		late, note                 string
 		isDraft, isMissing, noZero bool
 	}
-	late := work("submitted", 2*time.Hour, 1)
+	lateWork := work("submitted", 2*time.Hour, 1)
 	graded := func(s moodle.SubmissionRecord) []students.Student {
-		return []students.Student{{ID: "9", Late: "1 hour late", Version: students.Version{Moodle: s.Version()}}}
+		return []students.Student{{ID: "9", Late: late.FromCell("1 hour late"), Version: students.Version{Moodle: s.Version()}}}
 	}
 	own := func(afterDue time.Duration) map[int64]time.Time { return map[int64]time.Time{5: due.Add(afterDue)} }
 	for name, c := range map[string]struct {
@@ -44,15 +45,15 @@ func TestWhatIsSaidOfAStudent(t *testing.T) {
 		want    facts
 	}{
 		"at the last second":      {work("submitted", 0, 1), own(0), nil, facts{}},
-		"late":                    {late, own(0), nil, facts{late: "2 hours late"}},
-		"has more time":           {late, own(3 * time.Hour), graded(late), facts{}},
+		"late":                    {lateWork, own(0), nil, facts{late: "2 hours late"}},
+		"has more time":           {lateWork, own(3 * time.Hour), graded(lateWork), facts{}},
 		"has less time":           {work("submitted", 0, 1), own(-time.Minute), nil, facts{late: "1 min late"}},
-		"has no due date":         {late, map[int64]time.Time{5: {}}, nil, facts{}},
+		"has no due date":         {lateWork, map[int64]time.Time{5: {}}, nil, facts{}},
 		"a draft":                 {work("draft", 0, 1), own(0), nil, facts{isDraft: true}},
-		"date unknown":            {late, nil, nil, facts{mayBeLate: "2 hours late"}},
+		"date unknown":            {lateWork, nil, nil, facts{late: "up to 2 hours late"}},
 		"date unknown, in time":   {work("submitted", 0, 1), nil, nil, facts{}},
-		"date unknown, same work": {late, nil, graded(late), facts{late: "1 hour late"}},
-		"date unknown, new work":  {late, nil, graded(work("submitted", 0, 1)), facts{mayBeLate: "2 hours late"}},
+		"date unknown, same work": {lateWork, nil, graded(lateWork), facts{late: "1 hour late"}},
+		"date unknown, new work":  {lateWork, nil, graded(work("submitted", 0, 1)), facts{late: "up to 2 hours late"}},
 		"nothing":                 {moodle.SubmissionRecord{}, own(0), nil, facts{isMissing: true}},
 		"nothing, has time": {moodle.SubmissionRecord{}, own(48 * time.Hour), nil,
 			facts{isMissing: true, noZero: true}},
@@ -66,30 +67,15 @@ func TestWhatIsSaidOfAStudent(t *testing.T) {
 			class := &moodle.ClassState{DueDate: due, Students: []moodle.Student{{UserID: 5, Number: 9, Work: c.work}}}
 			d := reading{class, c.due, due.Add(24 * time.Hour)}.describe(Earlier{Submissions: c.earlier})
 			got := facts{isDraft: d.Gaps.Drafts != nil, noZero: d.Gaps.WithoutZero != nil}
-			got.mayBeLate = d.Gaps.PossibleLateness("9")
 			if got.isMissing = d.Submissions == nil; got.isMissing {
 				got.note = d.Gaps.Missing[0].Note
 			} else {
-				got.late = d.Submissions[0].Late
+				got.late = d.Submissions[0].Late.String()
 			}
-			if got != c.want || (d.Gaps.MayBeLate != nil) != (c.want.mayBeLate != "") {
+			if got != c.want {
 				t.Errorf("got %+v; want %+v", got, c.want)
 			}
 		})
-	}
-}
-
-// The expected texts follow format_time in Moodle's lib/moodlelib.php.
-func TestLateText(t *testing.T) {
-	const day = 24 * time.Hour
-	for delay, want := range map[time.Duration]string{
-		0: "", time.Second: "1 sec late", 125 * time.Second: "2 mins 5 secs late",
-		time.Hour + 59*time.Second: "1 hour late", 3*day + 2*time.Hour + time.Minute: "3 days 2 hours late",
-		day + 30*time.Minute: "1 day late", 367 * day: "1 year 2 days late",
-	} {
-		if got := lateText(delay); got != want {
-			t.Errorf("%v: got %q; want %q", delay, got, want)
-		}
 	}
 }
 
@@ -136,7 +122,7 @@ func TestTheRosterHasEachPersonsKeys(t *testing.T) {
 	}}
 	want := [][]string{{"s501", "9", "u5", "ada@example.com"}, {"10", "u6"}, {"u7"}, {"11", "u8"}}
 	people := earlier.People(class)
-	roster, err := students.ParseRoster("roster", rosterOf(class, people, nil))
+	roster, err := students.ParseRoster("roster", rosterOf(class, people))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -68,15 +68,14 @@ func (e Earlier) People(class *moodle.ClassState) map[int64]Person {
 }
 
 // rosterOf returns the roster of a class as CSV. Its key columns are read in the order of [Person.Student].
-func rosterOf(class *moodle.ClassState, people map[int64]Person, late map[int64]string) []byte {
-	rows := [][]string{{"Identifier", "Full name", "ID number", "Login", "Email address", "Late"}}
+func rosterOf(class *moodle.ClassState, people map[int64]Person) []byte {
+	rows := [][]string{{"Identifier", "Full name", "ID number", "Login", "Email address"}}
 	if class.TeamSubmission {
 		rows[0] = append(rows[0], "Group")
 	}
 	for _, s := range class.Students {
 		p := people[s.UserID]
-		row := []string{uploaded.ParticipantKey(p.Number), p.Name, p.FirstKey, p.User, p.Email, late[s.UserID],
-			groupName(s)}
+		row := []string{uploaded.ParticipantKey(p.Number), p.Name, p.FirstKey, p.User, p.Email, groupName(s)}
 		rows = append(rows, row[:len(rows[0])])
 	}
 	var text bytes.Buffer

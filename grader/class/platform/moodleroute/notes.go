@@ -81,7 +81,7 @@ func (b *Book) checkArrival(r *Result) {
 
 func (b *Book) arrivalOf(s *student, it gradeplan.Item) (kind NoteKind, isNoted bool) {
 	final := s.inGradebook()
-	isLate := slices.ContainsFunc(it.Results, func(graded assessment.Assessment) bool { return graded.Late != "" })
+	isLate := slices.ContainsFunc(it.Results, func(graded assessment.Assessment) bool { return graded.Late.IsLate() })
 	isLate = isLate || !s.Work.HasWork() // Moodle then counts from the time at which it made the empty submission.
 	attempt, _ := s.gradedAttempt(b.Live.Assignment)
 	switch {

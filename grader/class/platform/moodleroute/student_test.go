@@ -10,6 +10,7 @@ import (
 	"isrgrade/grader/class/platform/gradeplan"
 	"isrgrade/grader/class/platform/moodle"
 	"isrgrade/grader/class/record/assessment"
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/result"
 )
 
@@ -217,7 +218,7 @@ func TestWhatIsSaidAboutTheGradebook(t *testing.T) {
 	} {
 		s := test.given.student(t)
 		it := gradeplan.Item{Student: s.forPlan(test.settings),
-			Results: []assessment.Assessment{{Late: test.late}}}
+			Results: []assessment.Assessment{{Late: late.FromCell(test.late)}}}
 		got, isNoted := bookOf(test.settings, s).arrivalOf(s, it)
 		if !isNoted {
 			got = none

@@ -52,11 +52,7 @@ func statuses(plan gradeplan.Plan, terms Terms) map[string]decision.Status {
 		shown := terms.Students[at].Lateness
 		for _, graded := range it.Matched {
 			group := all[graded.ID]
-			all[graded.ID] = decision.Status{
-				Late:      cmp.Or(shown.Late, group.Late),
-				MayBeLate: cmp.Or(shown.MayBeLate, group.MayBeLate),
-				Draft:     shown.Draft || group.Draft,
-			}
+			all[graded.ID] = decision.Status{Late: group.Late.With(shown.Late), Draft: shown.Draft || group.Draft}
 		}
 		if it.Status.IsReopened {
 			reopened = append(reopened, it.IDs...)

@@ -7,6 +7,7 @@ import (
 	"isrgrade/grader/class/platform/gradesheet"
 	"isrgrade/grader/class/platform/planreport"
 	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/uploaded"
 	"isrgrade/grader/result"
 )
@@ -89,17 +90,17 @@ func (c *column) statusOf(student gradesheet.Student) gradeplan.Status {
 		IsHandedIn:    student.HandedIn,
 		IsReopened:    student.Reopened,
 		NeedsGrade:    needsGrading.MatchString(student.Row.Text(c.at)),
-		IsLate:        c.lateness(student) != "",
+		Late:          c.lateness(student),
 		HasExtension:  student.Extension != "",
 		HasOwnDueDate: student.OwnDueDate != "",
 		MayHandIn:     whyNoZero != "",
 	}
 }
 
-// lateness returns how late Moodle's worksheet calls a student's work, or "".
-func (c *column) lateness(student gradesheet.Student) string {
+// lateness returns how late Moodle's worksheet calls a student's work. Other sheets tell nothing.
+func (c *column) lateness(student gradesheet.Student) late.Lateness {
 	if c.list.ParticipantPrefix() == "" {
-		return ""
+		return late.Lateness{}
 	}
 	return student.Late
 }
@@ -117,8 +118,8 @@ func (c *column) terms() planreport.Terms {
 			shown.Grade = cell
 		}
 		shown.NoZero, shown.NoZeroAdvice = c.list.WhyNoZero(student)
-		shown.Lateness = decision.Status{Late: c.lateness(student), MayBeLate: student.MayBeLate, Draft: student.Draft}
-		t.HasStatus = t.HasStatus || shown.Lateness.Late != ""
+		shown.Lateness = decision.Status{Late: c.lateness(student), Draft: student.Draft}
+		t.HasStatus = t.HasStatus || shown.Lateness.Late.IsLate()
 		t.Students = append(t.Students, shown)
 	}
 	return t

@@ -6,6 +6,7 @@ import (
 
 	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/record/uploaded"
 	"isrgrade/grader/class/report/attention"
@@ -48,7 +49,7 @@ func TestWhomWorkThatNoRunHasSeenKeepsFromAScoreOrAZero(t *testing.T) {
 
 func TestAChosenSubmissionIsFilledInAlthoughAnotherIsNotGraded(t *testing.T) {
 	options := Options{Ungraded: studentsOf(byEmail(0)...),
-		Conclude: func([]uploaded.Row, []decision.Entry) attention.Conclusions {
+		Conclude: func([]uploaded.Row, []decision.Entry, map[string]late.Lateness) attention.Conclusions {
 			return attention.Conclusions{"5": {Displaces: []string{"5", "ann@x.org"}}}
 		}}
 	const sheet = "ID,Email,Grade\n5,ann@x.org,\n6,bo@x.org,\n"
@@ -138,7 +139,7 @@ func TestOnlyAWorksheetMakesASubmissionLate(t *testing.T) {
 		"ID,Late,Grade\n5,yes,\n6,,\n": false,
 	} {
 		if got := fillWith(t, sheet, Options{},
-			resultsOfRows(0b011)...).Record.Statuses; (got["5"].Late != "") != want {
+			resultsOfRows(0b011)...).Record.Statuses; (got["5"].Late.IsLate()) != want {
 			t.Errorf("%q: got %+v", sheet, got)
 		}
 	}

@@ -36,15 +36,15 @@ func TestLatenessIsReadFromMoodlesStatus(t *testing.T) {
 		{englishHeader, "Submitted for grading - Graded", ""},
 		{englishHeader, "Submitted for grading - Extension granted until: Monday 2 March 2026 12:00 AM", ""},
 		{englishHeader, "No submission - Assignment is overdue by: 3 days", ""},
-		{unknownHeader, "Zur Bewertung abgegeben - 2 Stunden später", "2 Stunden später"},
-		{unknownHeader, "Inlämnad för betygssättning - 3 dagar sent", "3 dagar sent"},
+		{unknownHeader, "Zur Bewertung abgegeben - 2 Stunden später", "2 hours late"},
+		{unknownHeader, "Inlämnad för betygssättning - 3 dagar sent", "3 days late"},
 		{unknownHeader, "已提交 - 3天之后", "3天之后"},
 		{unknownHeader, "Ingen inlämning - Försenad med: 3 dagar", ""},
 		{unknownHeader, "Inlämnad - Förlängd till 2 mars 2026", ""},
 	} {
 		sheet := test.header + "Participant 5,Ann Ash," + test.status + ",Lab 1 - 2 pm,,100\n"
 		if got := fillWith(t, sheet, Options{},
-			fromMoodle("Ann Ash", "5", 100)).Record.Statuses["5"].Late; got != test.want {
+			fromMoodle("Ann Ash", "5", 100)).Record.Statuses["5"].Late.String(); got != test.want {
 			t.Errorf("%q is late by %q; want %q", test.status, got, test.want)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"isrgrade/grader/class/platform/gradesheet"
 	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/record/uploaded"
 	"isrgrade/grader/class/report/attention"
@@ -106,7 +107,7 @@ func (s situation) options() Options {
 	}
 	if s.held {
 		hold := attention.Hold{{Problem: "handed in again", WhyHeld: "handed in again"}}
-		o.Conclude = func([]uploaded.Row, []decision.Entry) attention.Conclusions {
+		o.Conclude = func([]uploaded.Row, []decision.Entry, map[string]late.Lateness) attention.Conclusions {
 			return attention.Conclusions{"5": {Hold: hold}}
 		}
 	}

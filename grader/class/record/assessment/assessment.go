@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"slices"
 
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/result"
 )
@@ -19,12 +20,15 @@ type Assessment struct {
 	// and those about the student's other uploads and the decision.
 	Doubts []result.Doubt
 
-	FinalScore   *result.Points // the score after the instructor's decision; nil if none applies
-	DecisionNote string         // the note of that decision, or else a short description of it
-	Deduction    string         // a deduction and its note, for the student's page; "" without one
-	Deducted     result.Points  // the size of that deduction, which may exceed the measured score
-	PointsSet    bool           // whether the decision sets the score directly, whatever was measured
-	Reviewed     bool           // whether the instructor has checked the submission and its measured score
+	Steps      Steps          // what the late rule and the instructor's decision do to the score
+	FinalScore *result.Points // the score after those; nil if there is neither a step nor a decision
+	// ScoreIfLatest is set if the work may be later than the steps assume, and would then get this lower score.
+	ScoreIfLatest *result.Points
+	DecidedLate   late.Lateness // what the instructor has set in place of Late, if anything
+
+	DecisionNote string // the note of the decision, or else a short description of it
+	PointsSet    bool   // whether the decision sets the score directly, whatever was measured
+	Reviewed     bool   // whether the instructor has checked the submission and its measured score
 }
 
 // Origin says who handed in a submission, and how.
@@ -35,8 +39,9 @@ type Origin struct {
 	Email   string   `json:"email,omitempty"`    // the student's address on the learning platform
 	Keys    []string `json:"keys,omitempty"`     // the student's ids, logins and addresses in the roster
 	LeftOut []string `json:"left_out,omitempty"` // older versions of a file, which were not graded
-	Late    string   `json:"late,omitempty"`     // the platform's note on lateness, which does not affect the points
 	Commit  string   `json:"commit,omitempty"`   // the commit that a cloned repository had checked out
+
+	Late late.Lateness `json:"lateness,omitzero"` // as the platform tells it
 }
 
 // These kinds of doubt say that the facts on which the instructor based a decision have changed. DoubtReview is for a

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/result"
 	"isrgrade/internal/textfmt"
@@ -23,23 +24,28 @@ const ClassSchema = "isrgrade-class/1"
 type document struct {
 	result.Document
 	Origin
-	GradedScore *result.Points `json:"graded_score,omitempty"` // the measured score, if a decision applies
-	Override    string         `json:"override,omitempty"`
-	PointsSet   bool           `json:"points_set,omitempty"`
-	Reviewed    bool           `json:"reviewed,omitempty"`
+	LateText      string         `json:"late,omitempty"`
+	DecidedLate   late.Lateness  `json:"decided_lateness,omitzero"`
+	Steps         Steps          `json:"steps,omitempty"`
+	ScoreIfLatest *result.Points `json:"score_if_latest,omitempty"`
+	GradedScore   *result.Points `json:"graded_score,omitempty"` // the measured score, if there is a final one
+	Override      string         `json:"override,omitempty"`
+	PointsSet     bool           `json:"points_set,omitempty"`
+	Reviewed      bool           `json:"reviewed,omitempty"`
 }
 
 // firstKeys is the order in which a document begins. It puts each key of the class beside the result's related keys.
 const firstKeys = `schema grader id name track edition dialect dialect_file program members email keys left_out late
-	chosen other_programs graded_file graded_upload folder_settings commit prebuilt sha256 source_sha256 language seed
-	confinement build doubts verdict score max_score graded_score score_if_fixed no_gain_if_fixed output_penalty
-	sole_fault override points_set reviewed`
+	lateness decided_lateness chosen other_programs graded_file graded_upload folder_settings commit prebuilt sha256
+	source_sha256 language seed confinement build doubts verdict score max_score graded_score steps score_if_latest
+	score_if_fixed no_gain_if_fixed output_penalty sole_fault override points_set reviewed`
 
 // MarshalJSON encodes the assessment, with the escapes of [textfmt.JSON].
 func (a Assessment) MarshalJSON() ([]byte, error) {
 	d := document{
 		Document: result.NewDocument(a.Result), Origin: a.Origin,
 		Override: a.DecisionNote, PointsSet: a.PointsSet, Reviewed: a.Reviewed,
+		LateText: a.Late.String(), DecidedLate: a.DecidedLate, Steps: a.Steps, ScoreIfLatest: a.ScoreIfLatest,
 	}
 	d.ChoiceDoubts, d.Score = a.Doubts, a.Score()
 	if a.FinalScore != nil {
@@ -88,10 +94,12 @@ func (a *Assessment) UnmarshalJSON(text []byte) error {
 	*a = Assessment{
 		Result: r, Origin: d.Origin, Doubts: slices.Clone(r.ChoiceDoubts),
 		DecisionNote: d.Override, PointsSet: d.PointsSet, Reviewed: d.Reviewed,
+		DecidedLate: d.DecidedLate, Steps: d.Steps, ScoreIfLatest: d.ScoreIfLatest,
 	}
 	if d.GradedScore != nil {
 		a.Result.Score, a.FinalScore = *d.GradedScore, new(r.Score)
 	}
+	a.upgrade(d.LateText)
 	return err
 }
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/class/record/assessment"
-	"isrgrade/grader/internal/wording"
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/result"
 )
 
@@ -17,6 +17,7 @@ type Adjustment struct {
 	Points   *result.Points `json:"points,omitempty"`  // the final score
 	Deduct   *result.Points `json:"deduct,omitempty"`  // points subtracted from the earned score
 	OutOf    result.Total   `json:"out_of,omitzero"`   // the total that Points or Deduct is of; 100 for a percentage
+	Late     *late.Duration `json:"late,omitempty"`    // how late the work counts, whatever the platform says
 	Program  string         `json:"program,omitempty"` // the program to grade; see class.Submission.Choice
 	Note     string         `json:"note,omitempty"`
 	Reviewed bool           `json:"reviewed,omitempty"` // whether the instructor accepts the entries
@@ -59,6 +60,9 @@ func (a Adjustment) effects(graded, deducted string) string {
 	} else if a.Deduct != nil {
 		parts = append(parts, a.Deduct.String()+deducted)
 	}
+	if a.Late != nil {
+		parts = append(parts, "counts as "+cmp.Or(late.By(*a.Late).String(), "on time"))
+	}
 	if a.Program != "" {
 		parts = slices.Insert(parts, 0, graded+a.Program)
 	}
@@ -75,33 +79,36 @@ func (a Adjustment) quotedNote() string {
 	return ` ("` + a.Note + `")`
 }
 
-// ChangesGrade reports whether the adjustment sets points, a deduction or a program.
-func (a Adjustment) ChangesGrade() bool { return a.Points != nil || a.Deduct != nil || a.Program != "" }
+// ChangesGrade reports whether the adjustment sets points, a deduction, the lateness or a program.
+func (a Adjustment) ChangesGrade() bool { return a.SetsScore() || a.Late != nil || a.Program != "" }
 
-// Equal reports whether two adjustments are the same. Unlike ==, it compares the values of Points and Deduct instead
-// of the pointers.
+// Equal reports whether two adjustments are the same. Unlike ==, it compares the values instead of the pointers.
 func (a Adjustment) Equal(other Adjustment) bool { return reflect.DeepEqual(a, other) }
 
-// Apply converts an assessment of 100 points to the total, and adds the adjustment's points and note. After a judge
-// error, there is no score to deduct from, so only an adjustment that sets Points has an effect.
-func (a Adjustment) Apply(r assessment.Assessment, total result.Total) assessment.Assessment {
-	finalScore := a.finalScore(r.Result.Score, total)
-	keepsScore := a.Points == nil && a.Number() == 0
-	r, a = r.In(total), a.In(total)
-	// The rounding of the measured score also depends on its stages, which a.finalScore does not know.
-	if keepsScore || a.Points == nil && finalScore > r.Result.Score {
-		finalScore = r.Result.Score
+// Apply converts an assessment of 100 points to the total, and adds the steps to the final score, and the note. After
+// a judge error, there is no score to deduct from, so only an adjustment that sets Points has an effect.
+func (a Adjustment) Apply(r assessment.Assessment, terms Terms) assessment.Assessment {
+	earned := r.Result.Score
+	r = r.In(terms.Total)
+	if a.Late != nil {
+		r.DecidedLate = late.By(*a.Late)
 	}
-	a.Reviewed = false // It is for the instructor, and must not affect the result.
-	if a == (Adjustment{}) || r.Verdict == result.JudgeError && a.Points == nil {
+	if r.Verdict == result.JudgeError && a.Points == nil {
 		return r
 	}
-	r.FinalScore = &finalScore
-	r.DecisionNote = cmp.Or(a.Note, a.String())
-	if a.Deduct != nil && !a.RemovesDeduction() {
-		r.Deduction = wording.JoinWith(": ", a.Describe(), a.Note)
-		r.Deducted = *a.Deduct
+	// Where the lateness is a range, the student has the benefit of the doubt until the instructor decides.
+	final := a.final(earned, r.Result.Score, r.Lateness().Min, terms)
+	if lowest := a.final(earned, r.Result.Score, r.Lateness().Max, terms).score; lowest != final.score {
+		r.ScoreIfLatest = &lowest
 	}
+	a.Reviewed = false // It is for the instructor, and must not affect the result.
+	if a != (Adjustment{}) {
+		r.DecisionNote = cmp.Or(a.Note, a.In(terms.Total).String())
+	} else if final.steps == nil {
+		return r
+	}
+	r.Steps = final.steps
+	r.FinalScore = &final.score
 	if a.Program != "" {
 		r.Doubts = nil // these warnings concern the choice of program, which the instructor has settled
 	}
@@ -114,12 +121,12 @@ func (a Adjustment) Apply(r assessment.Assessment, total result.Total) assessmen
 
 // ApplyAndReview is like [Adjustment.Apply], but also records whether the decision is up to date. The argument outdated
 // is the text from [Decision.Outdated]. If it is not "", it becomes a doubt, and the submission is not reviewed.
-func (a Adjustment) ApplyAndReview(r assessment.Assessment, total result.Total, outdated string) assessment.Assessment {
-	r = a.Apply(r, total)
+func (a Adjustment) ApplyAndReview(r assessment.Assessment, terms Terms, outdated string) assessment.Assessment {
+	r = a.Apply(r, terms)
 	r.Reviewed = a.Reviewed && outdated == ""
 	switch {
 	case outdated == "":
-	case a.Reviewed && r.FinalScore == nil:
+	case a.Reviewed && r.DecisionNote == "":
 		r.Doubts = append(r.Doubts, result.Doubt{Kind: assessment.DoubtReview, Text: outdated})
 	default:
 		r.Doubts = append(r.Doubts, result.Doubt{Kind: assessment.DoubtOverride, Text: outdated})

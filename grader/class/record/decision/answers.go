@@ -13,8 +13,15 @@ import (
 // keyFiles stands for the question whether the graded files are the ones that count. It is no entry's key.
 const keyFiles = "files"
 
-// answers reports whether setting a answers the entry with the given key. A note or a deduction answers none.
+// answers reports whether setting a answers the entry with the given key. A deduction answers only the one
+// about itself.
 func (a Adjustment) answers(key string) bool {
+	switch key {
+	case KeyLateOfOtherFiles:
+		return a.Reviewed || a.Points != nil || a.Late != nil
+	case KeyStaleDeduction:
+		return a.Reviewed || a.SetsScore()
+	}
 	switch KindOf(key) {
 	case keyFiles, KindDoubt, KindMissingProgram:
 		return a.Reviewed || a.Points != nil || a.Program != ""

@@ -11,8 +11,8 @@ import (
 // Exists reports whether the student has a command.
 func (r Record) Exists() bool { return r.Student.ID != "" }
 
-// With returns a updated with the values that next sets: the points or deduction, the program, and the note. A value
-// that next leaves empty is kept from a.
+// With returns a updated with the values that next sets: the points or deduction, the lateness, the program, and the
+// note. A value that next leaves empty is kept from a.
 func (a Adjustment) With(next Adjustment) Adjustment {
 	if next.SetsScore() {
 		a.Points, a.Deduct = next.Points, next.Deduct
@@ -21,6 +21,7 @@ func (a Adjustment) With(next Adjustment) Adjustment {
 	if next.RemovesDeduction() {
 		a.Deduct = nil
 	}
+	a.Late = cmp.Or(next.Late, a.Late)
 	a.Program, a.Note = cmp.Or(next.Program, a.Program), cmp.Or(next.Note, a.Note)
 	return a
 }

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"isrgrade/grader/class/record/assessment"
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/record/uploaded"
 	"isrgrade/grader/result"
@@ -29,13 +30,11 @@ func TestWhatAStudentSeesOfAnAdjustment(t *testing.T) {
 		if test.hasBuildError {
 			graded.Build = new(result.Build)
 		}
-		got := test.set.Apply(graded, 0)
-		if (got.Deduction != "") != test.hasDeduction || (got.Verdict == result.NoSubmission) != test.isMissing {
-			t.Errorf("%s: the deduction is %q, and the verdict %q", test.name, got.Deduction, got.Verdict)
+		got := test.set.Apply(graded, Terms{})
+		hasDeduction := got.Steps != nil && got.Steps[0].Kind == assessment.Deduction
+		if hasDeduction != test.hasDeduction || (got.Verdict == result.NoSubmission) != test.isMissing {
+			t.Errorf("%s: the steps are %q, and the verdict %q", test.name, got.Steps, got.Verdict)
 		}
-	}
-	if got := (Adjustment{Deduct: points("5")}).Score(Facts{}, 0); got != nil {
-		t.Errorf("a deduction without a submission gives the score %v", got)
 	}
 }
 
@@ -49,7 +48,7 @@ func TestAnAcceptedZeroDoesNotSettleLatenessAfterNewSettings(t *testing.T) {
 		{"0", Adjustment{Reviewed: true}, "0"},
 		{"0", Adjustment{Deduct: points("5")}, "50"},
 	} {
-		seen := Facts{Score: test.earlier, Late: "1 day"}
+		seen := Facts{Score: test.earlier, Late: late.FromCell("1 day")}
 		if got := seen.withNewSettings(test.decided, test.earlier, Facts{Score: "50"}).Score; got != test.want {
 			t.Errorf("%+v: the decision is for the score %s", test, got)
 		}

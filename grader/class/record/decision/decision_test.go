@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/result"
 )
@@ -84,7 +85,7 @@ func TestACommandHasThreeParts(t *testing.T) {
 }
 
 func TestADecisionAppliesAndIsListedIfItsFactsChange(t *testing.T) {
-	seen := Facts{Files: "v1", Score: "80", Late: "late", Entries: []string{"flaky"}}
+	seen := Facts{Files: "v1", Score: "80", Late: late.FromCell("late"), Entries: []string{"flaky"}}
 	with := func(change func(*Facts)) Facts {
 		facts := seen
 		change(&facts)
@@ -92,31 +93,27 @@ func TestADecisionAppliesAndIsListedIfItsFactsChange(t *testing.T) {
 	}
 	resubmitted := with(func(f *Facts) { f.Files, f.Score = "v2", "100" })
 	for _, test := range []struct {
-		rule                   string
-		decision               Decision
-		score, settled, listed string
+		rule            string
+		decision        Decision
+		settled, listed string
 	}{
-		{"it settles the entries that it was made for", Decision{Deduct: points("10"), Now: seen}, "70", "flaky late", ""},
-		{"and no later one", Decision{Now: with(func(f *Facts) { f.Entries = []string{"flaky", "zero"} })}, "80", "flaky late", ""},
-		{"a deduction ends at 0", Decision{Deduct: points("90"), Now: seen}, "0", "flaky late", ""},
-		{"a deduction applies to new files", Decision{Deduct: points("10"), Now: resubmitted}, "90", "", "the files have changed; the program now earns 100 instead of 80"},
-		{"so do points", Decision{Points: points("0"), Now: resubmitted}, "0", "", "the files have changed"},
-		{"points need no submission", Decision{Points: points("5")}, "5", "", "the submission has left the folder"},
-		{"a deduction needs a score", Decision{Deduct: points("5"), Now: with(func(f *Facts) { f.Score = "judge_error" })}, "", "", "the grader now fails on it"},
-		{"an extension is news", Decision{Now: with(func(f *Facts) { f.Late = "" })}, "80", "flaky", "the work is no longer late"},
-		{"so is an entry that has ended", Decision{Now: with(func(f *Facts) { f.Entries = nil })}, "80", "flaky late", `the entry "flaky" no longer applies`},
-		{"the choice of a program expects a change", Decision{Pending: true, Now: resubmitted}, "100", "flaky late", ""},
+		{"it settles the entries that it was made for", Decision{Deduct: points("10"), Now: seen}, "flaky late", ""},
+		{"and no later one", Decision{Now: with(func(f *Facts) { f.Entries = []string{"flaky", "zero"} })}, "flaky late", ""},
+		{"a deduction applies to new files", Decision{Deduct: points("10"), Now: resubmitted}, "", "the files have changed; the program now earns 100 instead of 80"},
+		{"so do points", Decision{Points: points("0"), Now: resubmitted}, "", "the files have changed"},
+		{"points need no submission", Decision{Points: points("5")}, "", "the submission has left the folder"},
+		{"a deduction needs a score", Decision{Deduct: points("5"), Now: with(func(f *Facts) { f.Score = "judge_error" })}, "", "the grader now fails on it"},
+		{"an extension is news", Decision{Now: with(func(f *Facts) { f.Late = late.By(0) })}, "flaky", "the work is no longer late"},
+		{"so is an entry that has ended", Decision{Now: with(func(f *Facts) { f.Entries = nil })}, "flaky late", `the entry "flaky" no longer applies`},
+		{"the choice of a program expects a change", Decision{Pending: true, Now: resubmitted}, "flaky late", ""},
 	} {
 		test.decision.Seen = seen
-		outcome, score, listed := test.decision.Evaluate(), "", ""
-		if outcome.Score != nil {
-			score = outcome.Score.String()
-		}
+		outcome, listed := test.decision.Evaluate(), ""
 		for _, entry := range outcome.Listed {
 			listed += entry.Text
 		}
-		if score != test.score || strings.Join(outcome.Settled, " ") != test.settled || !strings.Contains(listed, test.listed) || (listed == "") != (test.listed == "") {
-			t.Errorf("%s: the score is %q, it settles %q, and it lists %q", test.rule, score, outcome.Settled, listed)
+		if strings.Join(outcome.Settled, " ") != test.settled || !strings.Contains(listed, test.listed) || (listed == "") != (test.listed == "") {
+			t.Errorf("%s: it settles %q, and it lists %q", test.rule, outcome.Settled, listed)
 		}
 	}
 }
@@ -131,7 +128,7 @@ func TestOnlyAcceptingSettlesWhatMayCostAGrade(t *testing.T) {
 	}{
 		{"accepting settles it", 2, Facts{Files: "a"}, true, true},
 		{"points do not", 1, Facts{Files: "a"}, false, false},
-		{"nor does accepting late work of another section", 2, Facts{Files: "a", Late: "late"}, true, false},
+		{"nor does accepting late work of another section", 2, Facts{Files: "a", Late: late.FromCell("late")}, true, false},
 		{"or a zero", 2, Facts{Files: "a", Entries: []string{"zero"}}, true, false},
 		{"one student is no section", 1, Facts{Files: "a", Entries: []string{"zero"}}, true, true},
 		{"a student without files loses nothing", 2, Facts{Entries: []string{"no submission"}}, true, true},

@@ -102,4 +102,8 @@ const (
 	KeyNotInRoster     = "not in the roster"
 	KeyNotInSheet      = string(KindNotInSheet)
 	KeyDetail          = ": " // not a key, but the separator between an entry's Kind and Detail in a key
+
+	KeyLateOfOtherFiles   = KeyLate + KeyDetail + "set for other files"
+	KeyStaleDeduction     = KeyLate + KeyDetail + "stale deduction"
+	KeyReplacedByLateWork = KeyLate + KeyDetail + "replaced a version"
 )

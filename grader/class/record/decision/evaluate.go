@@ -5,23 +5,36 @@ import (
 	"strings"
 	"time"
 
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/result"
 )
 
 // Status is what a learning platform says about a submission.
 type Status struct {
-	Late  string `json:"late,omitempty"` // the platform's note; "" if the work is on time
-	Draft bool   `json:"draft,omitempty"`
-	// MayBeLate takes the place of Late if the student's due date may be switched off.
-	MayBeLate string `json:"may_be_late,omitempty"`
+	Late  late.Lateness `json:"late,omitzero"`
+	Draft bool          `json:"draft,omitempty"`
+}
+
+// Or returns s, with the lateness of an earlier status where that is all that is known, or is the same but exact.
+func (s Status) Or(earlier Status) Status {
+	if !s.Late.IsKnown || earlier.Late.IsExact() && !s.Late.Contradicts(earlier.Late) {
+		s.Late = earlier.Late
+	}
+	return s
+}
+
+// agreesWith reports whether s says nothing new to one who has seen the other status.
+func (s Status) agreesWith(seen Status) bool {
+	return s.Draft == seen.Draft && seen.Late.IsLate() == s.Late.IsLate() && lateChange(seen.Late, s.Late) == nil
 }
 
 // Facts are what the instructor can see of one student after a run. Each decision is stored with the facts at the time it was
 // made, so that a later run can tell whether the decision is outdated.
 type Facts struct {
-	Files   string `json:"files,omitempty"`   // the digest of the submission; "" without a submission
-	Score   string `json:"score,omitempty"`   // the measured score of 100, or "judge_error"; "" without a submission
-	Members string `json:"members,omitempty"` // the names of a group's members, if known
+	Files   string `json:"files,omitempty"`     // the digest of the submission; "" without a submission
+	Score   string `json:"score,omitempty"`     // the measured score of 100, or "judge_error"; "" without a submission
+	Members string `json:"members,omitempty"`   // the names of a group's members, if known
+	HasRule bool   `json:"late_rule,omitempty"` // whether the assignment has a late rule
 	Status
 	InSheet *Status  `json:"in_sheet,omitempty"` // the status that a grade sheet had shown; nil if none had
 	Entries []string `json:"entries,omitempty"`  // the keys of the student's entries on the list "Needs your attention"
@@ -40,6 +53,7 @@ type Decision struct {
 
 	Total          result.Total   // the assignment's points, which Does, Points and Deduct are of
 	Points, Deduct *result.Points // the final score, or the points to subtract from the measured score
+	Late           *late.Duration // how late the work counts; nil if the platform says that
 	CanUndo        bool           // whether it changes the grade, so that "decide --undo" would revert that
 	ChoosesProgram bool           // whether it says which of the student's files is graded
 	Pending        bool           // whether it chooses a program that no run has graded yet
@@ -47,9 +61,8 @@ type Decision struct {
 
 // An Outcome is the effect that a decision has, given the student's current facts. [Decision.Evaluate] computes it.
 type Outcome struct {
-	Score   *result.Points // the final score; nil if there is none
-	Listed  []Entry        // warnings about the decision itself; the caller adds the student's id and name
-	Settled []string       // the keys of the entries that the decision removes from "Needs your attention"
+	Listed  []Entry  // warnings about the decision itself; the caller adds the student's id and name
+	Settled []string // the keys of the entries that the decision removes from "Needs your attention"
 	// Answered is the part of Settled that counts for an entry that holds the student.
 	Answered []string
 }
@@ -58,8 +71,7 @@ type Outcome struct {
 // "Needs your attention") the entries that the student had when it was made, and no others. If the student's facts have changed
 // since then, the decision itself is put on the list as outdated.
 func (d Decision) Evaluate() Outcome {
-	score := Adjustment{Points: d.Points, Deduct: d.Deduct}.Of(d.Total).Score(d.Now, d.Total)
-	outcome := Outcome{Score: score, Settled: d.settled()}
+	outcome := Outcome{Settled: d.settled()}
 	outcome.Answered = slices.DeleteFunc(d.settled(), func(key string) bool { return !d.Seen.HasAnswer(key) })
 	if m := d.outdated(); m != (Message{}) {
 		outcome.Listed = []Entry{Entry{Kind: KindOutdated}.Saying(m)}
@@ -71,7 +83,7 @@ func (d Decision) settled() []string {
 	var keys []string
 	if d.Pending || d.Seen.Files == d.Now.Files && d.Seen.Score == d.Now.Score {
 		keys = slices.Concat(d.Seen.Entries, d.Seen.SheetEntries)
-		if d.Seen.Late == d.Now.Late {
+		if lateChange(d.Seen.Late, d.Now.Late) == nil {
 			keys = append(keys, KeyLate)
 		}
 	}
@@ -87,11 +99,17 @@ func (d Decision) outdated() Message {
 	if d.Pending {
 		return Message{}
 	}
-	changes := slices.Concat(workChanges(d.Seen, d.Now, d.Total), statusChanges(d.Seen.Status, d.Now.Status))
+	changes := workChanges(d.Seen, d.Now, d.Total)
+	// A late rule follows the lateness by itself, unless the decision takes its place.
+	if !d.Now.HasRule || d.Points != nil || d.Late != nil {
+		changes = append(changes, lateChange(d.Seen.Late, d.Now.Late)...)
+	}
+	changes = append(changes, draftChange(d.Seen.Draft, d.Now.Draft)...)
 	if d.Seen.Files != "" && d.Now.Files == "" {
 		changes = []string{"the submission has left the folder"}
 	}
-	if len(changes) == 0 && d.ChoosesProgram && !d.IsAboutPresentFiles() { // a deduction has followed the new files
+	isForOtherFiles := d.ChoosesProgram && !d.IsAboutPresentFiles() || d.HasLateDoubt(KeyLateOfOtherFiles)
+	if len(changes) == 0 && isForOtherFiles { // a deduction has followed the new files
 		changes = []string{filesChanged}
 	}
 	if len(changes) == 0 {
@@ -129,29 +147,29 @@ func workChanges(seen, now Facts, total result.Total) []string {
 	return changes
 }
 
-func statusChanges(seen, now Status) []string {
-	var changes []string
+// lateChange returns at most one phrase on how the lateness has changed. A platform that tells less changes nothing.
+func lateChange(seen, now late.Lateness) []string {
 	switch {
-	case seen.Late == now.Late:
-	case now.Late == "":
-		changes = append(changes, "the work is no longer late")
-	case now.Late == "late": // some platforms do not say how late the work is
-		changes = append(changes, "the work is now marked as late")
-	default:
-		changes = append(changes, "the work is now marked as late ("+now.Late+")")
+	case !now.IsKnown || seen.IsLate() == now.IsLate() && !(now.IsLate() && seen.Contradicts(now)):
+		return nil
+	case now.IsOnTime():
+		return []string{"the work is no longer late"}
 	}
+	return []string{"the work is now " + now.String()}
+}
+
+func draftChange(seen, now bool) []string {
 	switch {
-	case seen.Draft == now.Draft:
-	case now.Draft:
-		changes = append(changes, "the work is now marked as a draft")
-	default:
-		changes = append(changes, "the work is no longer a draft")
+	case seen == now:
+		return nil
+	case now:
+		return []string{"the work is now marked as a draft"}
 	}
-	return changes
+	return []string{"the work is no longer a draft"}
 }
 
 // removedEntries returns a phrase for each entry that the student had when the decision was made, and no longer has. It skips
-// the entry about a draft, which statusChanges reports. It also skips each key that has a detail (see [Entry.Key]), because
+// the entry about a draft, which draftChange reports. It also skips each key that has a detail (see [Entry.Key]), because
 // such an entry ends when the decision or the files change, and that change is already reported.
 func removedEntries(seen, now Facts) []string {
 	var changes []string
@@ -167,7 +185,7 @@ func removedEntries(seen, now Facts) []string {
 // seen that status in a grade sheet when deciding, it returns the facts with that status, so that the decision is not listed as
 // outdated. Otherwise it returns f unchanged.
 func (f Facts) WithKnownStatus(status Status) Facts {
-	if f.InSheet == nil || *f.InSheet != status {
+	if f.InSheet == nil || !status.agreesWith(*f.InSheet) {
 		return f
 	}
 	f.Status = status
@@ -192,7 +210,7 @@ func (f Facts) WithProgram(now Facts) Facts {
 // to that in now. A deduction or an acceptance suits any score, unlike fixed points or a choice of program. Only the
 // lateness stays settled, because the student's other entries may matter more with the new score.
 func (f Facts) withNewSettings(decided Adjustment, earlier string, now Facts) Facts {
-	isLate := f.Late != "" || f.InSheet != nil && f.InSheet.Late != ""
+	isLate := f.Late.IsLate() || f.InSheet != nil && f.InSheet.Late.IsLate() || decided.Late != nil
 	// Accepting a zero says nothing about lateness, since there was nothing to deduct from.
 	isLate = isLate && (earlier != "0" || decided.Deduct != nil)
 	hasMoved := f.Files == now.Files && f.Score == earlier && now.Score != earlier

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"isrgrade/grader/class/record/assessment"
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
 )
@@ -82,7 +83,7 @@ func TestAStatusThatTheInstructorSawInASheetIsNoNews(t *testing.T) {
 		},
 		{"no sheet was read", Facts{}, Status{Draft: true}, ""},
 		{"the sheet showed no draft", Facts{InSheet: &Status{}}, Status{Draft: true}, ""},
-		{"the work is only late", Facts{InSheet: &Status{Late: "late"}}, Status{Late: "late"}, ""},
+		{"the work is only late", Facts{InSheet: &Status{Late: late.FromCell("late")}}, Status{Late: late.FromCell("late")}, ""},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			if got := strings.Join(test.seen.WithKnownStatus(test.now).Entries, ","); got != test.want {
@@ -100,14 +101,14 @@ func TestNewSettingsNeedNoSecondDecisionOnLateWork(t *testing.T) {
 		want    bool
 	}{
 		{"a deduction for late work", deduct10, func(seen, now *Facts) {}, true},
-		{"the work was on time", deduct10, func(seen, now *Facts) { seen.Late = "" }, false},
+		{"the work was on time", deduct10, func(seen, now *Facts) { seen.Late = late.By(0) }, false},
 		{"the roster and a sheet showed no lateness", deduct10, func(seen, now *Facts) {
-			seen.Late = ""
+			seen.Late = late.By(0)
 			seen.InSheet = &Status{}
 		}, false},
 		{"only a sheet showed the lateness", deduct10, func(seen, now *Facts) {
-			seen.Late = ""
-			seen.InSheet = &Status{Late: "late"}
+			seen.Late = late.By(0)
+			seen.InSheet = &Status{Late: late.FromCell("late")}
 		}, true},
 		{"the files have changed with the settings", deduct10, func(seen, now *Facts) { now.Files = "2" }, false},
 		{"the decision was outdated already", deduct10, func(seen, now *Facts) { seen.Score = "90" }, false},
@@ -117,7 +118,7 @@ func TestNewSettingsNeedNoSecondDecisionOnLateWork(t *testing.T) {
 		{"a chosen program", Adjustment{Deduct: points("10"), Program: "b.c"}, func(seen, now *Facts) {}, false},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			seen := Facts{Files: "1", Score: "80", Late: "late", Entries: []string{"flaky"}}
+			seen := Facts{Files: "1", Score: "80", Late: late.FromCell("late"), Entries: []string{"flaky"}}
 			now := Facts{Files: "1", Score: "70"}
 			test.change(&seen, &now)
 			got := !reflect.DeepEqual(seen.withNewSettings(test.decided, "80", now), seen)
@@ -158,7 +159,7 @@ func TestWhatADecisionDoesToAResult(t *testing.T) {
 		},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			r := test.decided.ApplyAndReview(test.graded, 0, test.outdated)
+			r := test.decided.ApplyAndReview(test.graded, Terms{}, test.outdated)
 			parts := []string{r.Score().String(), r.DecisionNote}
 			if r.Reviewed {
 				parts = append(parts, "reviewed")
@@ -175,11 +176,11 @@ func TestWhatADecisionDoesToAResult(t *testing.T) {
 
 func TestAChosenProgramExplainsANewScoreButNotNewLateness(t *testing.T) {
 	seen := Facts{Files: "a", Score: "40"}
-	for _, late := range []string{"", "2 days late"} {
-		now := Facts{Files: "a", Score: "100", Late: late}
+	for _, lateness := range []string{"", "2 days late"} {
+		now := Facts{Files: "a", Score: "100", Late: late.FromCell(lateness)}
 		d := Decision{Seen: seen.WithProgram(now), Now: now, Does: "graded b.py", ChoosesProgram: true}
-		if got := d.Outdated(); (got != "") != (late != "") {
-			t.Errorf("with the lateness %q, the warning is %q", late, got)
+		if got := d.Outdated(); (got != "") != (lateness != "") {
+			t.Errorf("with the lateness %q, the warning is %q", lateness, got)
 		}
 	}
 }

@@ -77,8 +77,9 @@ const (
 // State holds each student's current decisions, history and merge conflicts, which [Fold] computes by replaying the log. Its
 // maps are indexed by student id.
 type State struct {
-	// Commands holds the sum of each student's calls of "isrgrade decide". It has three parts: the points or a
-	// deduction, the program to grade, and the note. A call that sets one part leaves the others as they are.
+	// Commands holds the sum of each student's calls of "isrgrade decide". It has four parts: the points or a
+	// deduction, the lateness, the program to grade, and the note.
+	// A call that sets one part leaves the others as they are.
 	Commands map[string]Record
 	// History holds the records of the instructor's decisions and undos, in the order in which they were added.
 	History map[string][]Record
@@ -160,9 +161,12 @@ func (s State) Programs() map[string]string {
 	return all
 }
 
-// DescribeHistory returns a line for each decision about a student, the earliest first.
-func (s State) DescribeHistory(id string, total result.Total) []string {
+// DescribeHistory returns a line for each earlier version of a student's work, and then for each decision.
+func (s Store) DescribeHistory(id string, total result.Total) []string {
 	var lines []string
+	for _, version := range s.Versions[id] {
+		lines = append(lines, version.historyLine(total))
+	}
 	for _, r := range slices.SortedStableFunc(slices.Values(s.History[id]), func(a, b Record) int { return a.Time.Compare(b.Time) }) {
 		// A folder that took an override from another one made a record of its own too.
 		isRepeated := r.Kind == Overridden && r.From != "" && slices.ContainsFunc(s.History[id], func(own Record) bool {
@@ -176,13 +180,16 @@ func (s State) DescribeHistory(id string, total result.Total) []string {
 	return lines
 }
 
+func timeText(t time.Time) string {
+	if t.IsZero() {
+		return "at an unknown time"
+	}
+	return t.UTC().Format(time.DateTime) + " UTC"
+}
+
 // historyLine describes a record of [State.History] in one line.
 func (r Record) historyLine(total result.Total) string {
 	r = r.In(total)
-	when := "at an unknown time"
-	if !r.Time.IsZero() {
-		when = r.Time.UTC().Format(time.DateTime) + " UTC"
-	}
 	origin, does := "command", r.Describe()
 	switch {
 	case r.Kind == Undone:
@@ -201,7 +208,7 @@ func (r Record) historyLine(total result.Total) string {
 	if r.From != "" {
 		origin += " in " + r.From
 	}
-	line := wording.JoinWith(", ", when, r.User, origin) + ": " + does + r.Adjustment.quotedNote()
+	line := wording.JoinWith(", ", timeText(r.Time), r.User, origin) + ": " + does + r.Adjustment.quotedNote()
 	if r.Facts.Score != "" {
 		line += "; the measured score was " + r.Facts.scoreIn(total)
 	}

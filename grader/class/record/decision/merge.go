@@ -45,6 +45,14 @@ func (s *Store) MergeCommands(source Source, present []students.Student, stamp S
 	maps.Copy(recorded, source.Store.Overrides)
 	maps.Copy(recorded, s.Overrides)
 	s.Overrides = recorded
+	versions := map[string][]Version{}
+	maps.Copy(versions, s.Versions)
+	for id, theirs := range source.Store.Versions {
+		if len(theirs) > len(versions[id]) {
+			versions[id] = theirs
+		}
+	}
+	s.Versions = versions
 	directory := students.NewDirectory(present)
 	for _, id := range slices.Sorted(maps.Keys(source.Store.History)) {
 		theirs := source.Store.History[id]

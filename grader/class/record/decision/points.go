@@ -44,24 +44,9 @@ func (r Record) In(total result.Total) Record {
 	return r
 }
 
-// Score returns the final score of a student with the given facts, or nil if there is none.
-func (a Adjustment) Score(facts Facts, total result.Total) *result.Points {
-	earned, isKnown := facts.measured()
-	if a.Points == nil && !isKnown {
-		return nil
-	}
-	return new(a.finalScore(earned, total))
-}
-
-// finalScore returns the grade, as points of the total, of a program that has earned some points of 100. It rounds only
-// once, so that a grade stays the same share when the total changes.
-func (a Adjustment) finalScore(earned result.Points, total result.Total) result.Points {
-	if a.Points != nil {
-		return a.In(total).Number()
-	}
-	outOf := a.OutOf.Max()
-	left := max(0, earned*outOf-a.Number()*result.Hundred)
-	return result.ScaleScore(left, result.Hundred*outOf, total.Max(), 0)
+// inTotal converts a measured score of 100 of which no result is at hand.
+func inTotal(earned result.Points, total result.Total) result.Points {
+	return result.ScaleScore(earned, result.Hundred, total.Max(), 0)
 }
 
 // measured returns the score of 100. There is none without a submission, or after a judge error.
@@ -70,10 +55,16 @@ func (f Facts) measured() (earned result.Points, isKnown bool) {
 	return earned, isKnown
 }
 
+// HasScore reports whether a program was measured.
+func (f Facts) HasScore() bool {
+	_, isKnown := f.measured()
+	return isKnown
+}
+
 // scoreIn returns f.Score, converted to a total if it is a number.
 func (f Facts) scoreIn(total result.Total) string {
 	if earned, isKnown := f.measured(); isKnown {
-		return Adjustment{}.finalScore(earned, total).String()
+		return inTotal(earned, total).String()
 	}
 	return f.Score
 }

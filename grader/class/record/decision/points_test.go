@@ -3,6 +3,7 @@ package decision
 import (
 	"testing"
 
+	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/result"
 )
 
@@ -30,7 +31,8 @@ func TestADecisionKeepsItsShareOfAnyTotal(t *testing.T) {
 		{"a deduction of an earlier release", deductionOf(733, 10000), 2000, "16.69"},
 		{"more than the score deducted", deductionOf(1900, 2000), 2000, "0"},
 	} {
-		got := test.decided.Score(Facts{Score: "90.77"}, result.NewTotal(test.total))
+		graded := assessment.Assessment{Result: result.Result{Score: 9077, MaxScore: result.Hundred}}
+		got := test.decided.Apply(graded, Terms{Total: result.NewTotal(test.total)}).Score()
 		if got.String() != test.want {
 			t.Errorf("%s: got %s, want %s", test.name, got, test.want)
 		}

@@ -39,6 +39,13 @@ func (s Store) After(run Snapshot) Store {
 		next.Add(r)
 	}
 	next.Arrived = s.arrivals(run, next.Shown)
+	next.Versions = map[string][]Version{}
+	maps.Copy(next.Versions, s.Versions)
+	for id, last := range s.Shown {
+		if replaced := last.replacedBy(next.Shown[id], run.Stamp.Time); replaced != nil {
+			next.Versions[id] = slices.Concat(s.Versions[id], replaced)
+		}
+	}
 	next.Sheets = s.afterRun(s.Shown, next.Shown)
 	return next
 }

@@ -3,6 +3,7 @@ package decision
 import (
 	"testing"
 
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/record/uploaded"
 )
@@ -75,7 +76,7 @@ func TestARunReplacesWhatASheetSaidOfOlderWork(t *testing.T) {
 		{"there are still no files", Facts{}, Facts{}, kept{status: true, entry: true}},
 		{
 			"the roster has a new status",
-			Facts{Files: "1"}, Facts{Files: "1", Late: "late"}, kept{entry: true},
+			Facts{Files: "1"}, Facts{Files: "1", Late: late.FromCell("late")}, kept{entry: true},
 		},
 		{"the score has changed", Facts{Files: "1"}, Facts{Files: "1", Score: "50"}, kept{status: true}},
 		{"the files are gone", Facts{Files: "1"}, Facts{}, kept{}},

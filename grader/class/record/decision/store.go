@@ -20,7 +20,9 @@ type Store struct {
 	// An interrupted run writes no reports, and therefore leaves Shown unchanged.
 	Shown   map[string]Facts `json:"shown"`
 	Arrived Arrivals         `json:"arrived,omitempty"`
-	Log     []Record         `json:"log,omitempty"`
+	// Versions holds the work that each student has replaced, the earliest first.
+	Versions map[string][]Version `json:"versions,omitempty"`
+	Log      []Record             `json:"log,omitempty"`
 	// Refused holds the work that refused batches have seen, until it is graded or gone.
 	Refused []Work `json:"refused,omitempty"`
 	// Overrides holds those that the folder, or one that was merged into it, has converted to commands.
@@ -127,7 +129,7 @@ func (s Store) CommandFacts(id string, shown Facts, set Adjustment, undoes bool)
 	isOther := func(key string) bool {
 		return !strings.HasPrefix(key, KeyNotInSheet) && !slices.Contains(old.Entries, key) && !slices.Contains(old.SheetEntries, key)
 	}
-	hasOther := facts.Late != old.Late || slices.ContainsFunc(slices.Concat(facts.Entries, facts.SheetEntries), isOther)
+	hasOther := len(lateChange(old.Late, facts.Late)) > 0 || slices.ContainsFunc(slices.Concat(facts.Entries, facts.SheetEntries), isOther)
 	mayBeInOtherSection := facts.Files != "" && s.countNotInSheet() > 1
 	if !accepts || hasOther && mayBeInOtherSection {
 		facts.SheetEntries = withoutKey(facts.SheetEntries, KeyNotInSheet)
@@ -147,6 +149,11 @@ func (s Store) CommandFacts(id string, shown Facts, set Adjustment, undoes bool)
 	})
 	facts.SheetEntries = lists.AppendNew(facts.SheetEntries, old.SheetEntries...)
 	facts.Unanswered = lists.AppendNew(s.unanswered(id, facts, set), unlisted...)
+	for _, key := range lateDoubts(s.Commands[id].Adjustment, s.Commands[id].Facts, facts) {
+		if !undoes && !set.answers(key) {
+			facts.Unanswered = lists.AppendNew(facts.Unanswered, key)
+		}
+	}
 	if undoesPoints {
 		return facts.withoutAnswers(set)
 	}

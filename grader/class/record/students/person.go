@@ -1,8 +1,6 @@
 package students
 
 import (
-	"cmp"
-
 	"isrgrade/grader/class/platform/gradesheet"
 )
 
@@ -17,23 +15,10 @@ type RosterGaps struct {
 	// Drafts lists the submissions that are marked as not submitted in the roster. This happens only if the
 	// roster is a Moodle grading worksheet.
 	Drafts []Person `json:"drafts,omitempty"`
-	// MayBeLate lists the submissions that Moodle calls late, although their due date may be switched off. The note is
-	// Moodle's.
-	MayBeLate []Person `json:"may_be_late,omitempty"`
 	// WithoutZero lists those of Missing to whom "grades fill" would give no zero, as because of an extension.
 	WithoutZero []Person `json:"without_zero,omitempty"`
 	// Named lists the submissions of Unknown that name students of the roster.
 	Named []Naming `json:"named,omitempty"`
-}
-
-// PossibleLateness returns the note that MayBeLate has for a submission, or "". The receiver may be nil.
-func (g *RosterGaps) PossibleLateness(id string) string {
-	for _, person := range cmp.Or(g, new(RosterGaps)).MayBeLate {
-		if person.ID == id {
-			return person.Note
-		}
-	}
-	return ""
 }
 
 // A Naming says whose an unmatched submission may be.

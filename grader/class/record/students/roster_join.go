@@ -2,10 +2,12 @@ package students
 
 import (
 	"cmp"
+	"path"
 	"slices"
 	"strings"
 
 	"isrgrade/grader/class/platform/gradesheet"
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/internal/lists"
 )
@@ -24,9 +26,6 @@ func (r *Roster) Join(submissions []Student) *RosterGaps {
 		known, unknown, why := r.fillNames(matcher, &submissions[i])
 		for _, at := range known {
 			submissionIDs[at] = append(submissionIDs[at], submissions[i].ID)
-			if note := r.list.Students[at].MayBeLate; note != "" {
-				gaps.MayBeLate = append(gaps.MayBeLate, Person{ID: submissions[i].ID, Note: note})
-			}
 		}
 		// A draft is work that the student uploaded to Moodle, but never submitted.
 		if slices.ContainsFunc(known, func(at int) bool { return r.list.Students[at].Draft }) {
@@ -133,13 +132,16 @@ func (r *Roster) withoutZero(
 	return people
 }
 
-// lateText returns the text of a roster's lateness cell, or "" if the cell means "on time". Gradescope,
-// for example, writes 00:00:00 for that.
-func lateText(cell string) string {
-	if strings.Trim(cell, "0:") == "" || slices.Contains([]string{"no", "false"}, strings.ToLower(cell)) {
-		return ""
+// latenessOf returns what a row of the roster says about the lateness of a submission. That is nothing if the row names
+// another version of the work.
+func latenessOf(row gradesheet.Student, submission Student) late.Lateness {
+	number, isOfGradescope := strings.CutPrefix(path.Base(submission.Program), "submission_")
+	isOtherUpload := isOfGradescope && row.SubmissionID != "" && row.SubmissionID != number
+	isOtherCommit := row.Commit != "" && !strings.Contains(row.Commit, submission.Version.Commit)
+	if isOtherUpload || isOtherCommit {
+		return late.Lateness{}
 	}
-	return cell
+	return row.Late
 }
 
 // rosterQuery returns what is needed to look up one author of the submission in the roster.
@@ -155,6 +157,7 @@ func rosterQuery(e Student, author Member) gradesheet.Author {
 // they were not found, if known.
 func (r *Roster) fillNames(matcher gradesheet.Matcher, entry *Student) (known []int, unknown []Member, why string) {
 	var people []Member
+	var inRoster late.Lateness
 	group := false
 	for _, author := range authors(*entry) {
 		match := matcher.Match(rosterQuery(*entry, author))
@@ -167,10 +170,13 @@ func (r *Roster) fillNames(matcher gradesheet.Matcher, entry *Student) (known []
 		known = lists.AppendNew(known, match.Students...)
 		for _, at := range match.Students {
 			student, person := r.list.Students[at], r.person(at)
-			entry.Late = cmp.Or(entry.Late, lateText(student.Late))
+			inRoster = inRoster.With(latenessOf(student, *entry))
 			entry.Keys = lists.AppendNew(entry.Keys, student.Keys...) // ids, logins and email addresses
 			people = append(people, Member{ID: person.ID, Name: cmp.Or(person.Name, author.Name), Email: student.Email})
 		}
+	}
+	if !entry.Late.IsKnown || inRoster.IsLate() { // A download at most marks late work, and a roster may say how late.
+		entry.Late = inRoster
 	}
 	if group {
 		entry.Members = people

@@ -92,13 +92,3 @@ func TestTheWorksheetGivesAGroupItsMembers(t *testing.T) {
 		t.Errorf("got %+v", class)
 	}
 }
-
-func TestWhichCellsMeanOnTime(t *testing.T) {
-	for cell, want := range map[string]string{
-		"00:00:00": "", "No": "", "FALSE": "", "00:10:00": "00:10:00", "yes": "yes",
-	} {
-		if got := lateText(cell); got != want {
-			t.Errorf("%s: got %q, want %q", cell, got, want)
-		}
-	}
-}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/record/uploaded"
 	"isrgrade/grader/result"
@@ -46,7 +47,7 @@ func (a adasRecord) build() StudentRecord {
 		Missing: a.missing, Ungraded: a.ungraded, UnusedDecision: a.unusedDecision,
 	}
 	if a.late {
-		r.Status.Late = "late"
+		r.Status.Late = late.FromCell("late")
 	}
 	if a.seen != nil {
 		r.Decision = &decision.Decision{

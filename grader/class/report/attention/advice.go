@@ -67,6 +67,9 @@ func (a Attention) ByStudent() Attention {
 			main.WhyHeld = cmp.Or(main.WhyHeld, e.WhyHeld)
 			main.Also += wording.JoinWith(": ", "also", concern.Title, e.Reason) + "\n"
 			main.NotDismissible = main.NotDismissible && e.NotDismissible
+			main.NeedsLateness = main.NeedsLateness || e.NeedsLateness
+			main.EarlierScore = cmp.Or(main.EarlierScore, e.EarlierScore)
+			main.NewDeduction = cmp.Or(main.NewDeduction, e.NewDeduction)
 			main.Offer = cmp.Or(main.Offer, e.Offer)
 			main.CanUndo, main.CanDeduct, main.CanZero = main.CanUndo || e.CanUndo, main.CanDeduct || e.CanDeduct, main.CanZero || e.CanZero
 		}

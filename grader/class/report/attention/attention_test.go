@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/result"
 )
@@ -72,7 +73,7 @@ func matches(got, want string) bool {
 }
 
 func crashes(_ *Index, ada *Summary)      { ada.Score, ada.Cause = 0, "it crashes" }
-func late(_ *Index, ada *Summary)         { ada.Late = "2 days late" }
+func lateBy2Days(_ *Index, ada *Summary)  { ada.Late = late.FromCell("2 days late") }
 func flaky(_ *Index, ada *Summary)        { ada.Flaky = true }
 func starter(_ *Index, ada *Summary)      { ada.Starter = true }
 func draft(class *Index, _ *Summary)      { class.Roster.Drafts = personAda }
@@ -115,11 +116,11 @@ func TestWhatIsListedAboutAProgram(t *testing.T) {
 			}), want("under 30% | Ada (ada)")},
 		{"A score under 30% is listed with its first finding.", given(scores(29)), want("under 30% | 29 points: it is slow")},
 		{"A score of 30 is not.", given(scores(30)), nil},
-		{"A late student's low score is listed too.", given(scores(2), late),
+		{"A late student's low score is listed too.", given(scores(2), lateBy2Days),
 			want("under 30% | 2 points", "late work | Ada")},
 		{"So is one that a deduction has taken.",
 			given(scores(2), func(_ *Index, ada *Summary) { ada.GradedScore, ada.Score = new(ada.Score), 0 }),
-			want("under 30% | 2 points: it is slow")},
+			want("under 30% | measured 2; it is slow")},
 		{"A failure of the grader is not a zero, and cannot be accepted.", given(graderFails), want("the grader failed | Ada (ada): no compiler | stays")},
 		{"Setting points ends a failure of the grader.", given(graderFails, pointsSet(85)), nil},
 		{"The starter is listed with its points.", given(starter), want("no work | has 80 points")},
@@ -137,7 +138,7 @@ func TestWhatIsListedAboutAProgram(t *testing.T) {
 			want("a trace that gives none | Ada (ada): it rejoins early"),
 		},
 		{"A score that depends on chance is listed.", given(flaky), want("depends on chance | Ada")},
-		{"A student is listed once for each reason.", given(late, crashes),
+		{"A student is listed once for each reason.", given(lateBy2Days, crashes),
 			want("under 30% | Ada", "late work | Ada (ada): 2 days late")},
 		{"Control characters in a name are made visible.",
 			given(crashes, func(_ *Index, ada *Summary) { ada.Name = "A\x1b\nB" }), want("under 30% | A␛␊B (ada)")},

@@ -56,7 +56,7 @@ type Choice struct{ Text, Command string }
 
 // Choices returns what the instructor can do about the concern's entries, in the output folder out.
 func (c Concern) Choices(out string) (all []Choice) {
-	all = append(all, c.arrivedWorkChoices(out)...)
+	all = slices.Concat(c.arrivedWorkChoices(out), c.lateChoices(out))
 	offersPointsFirst := c.idsWhere(func(e AttentionEntry) bool { return e.Offer.IsFirst }) != nil
 	if offersPointsFirst {
 		all = append(all, c.pointsChoice(out, "to")...)

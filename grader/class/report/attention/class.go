@@ -3,7 +3,9 @@ package attention
 import (
 	"cmp"
 
+	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
@@ -32,7 +34,6 @@ type Summary struct {
 	OtherTrack            string // why the submission seems to be for another exercise, or ""
 	HasOtherSettings      bool   // its isrgrade.yaml differs from the assignment's
 	Dialect, OtherDialect string // the input and output format that was graded, and another that the program seems to use
-	Late                  string // how late the submission was, as the platform reports it
 	CPUMS                 int64  // total CPU time of the cases, in milliseconds
 	PeakRSSKB             int64  // highest peak memory of any case, in KiB
 	HiddenCases           int
@@ -59,11 +60,16 @@ type Summary struct {
 	PredatesIfFixed       bool           // see [result.Result.PredatesScoreIfFixed]
 	CostlyFault           wording.CostlyFault
 	Doubts                []result.Doubt // questions for the instructor, such as which file counts
-	GradedScore           *result.Points // the score before the instructor's decision; nil without one
+	GradedScore           *result.Points // the measured score; nil if there is neither a step nor a decision
 	Override              string         // the instructor's note on the decision
 	PointsSet             bool           // whether the decision sets the score directly
 	IsDecided             bool           // whether the instructor has accepted this result, or set points for it
 	Starter               bool           // whether the program prints the same output as the starter code
+
+	Late          late.Lateness // as the platform tells it
+	IsLateDecided bool          // whether the instructor has set the lateness in place of that
+	Steps         assessment.Steps
+	ScoreIfLatest *result.Points // see [assessment.Assessment]
 }
 
 // ClaimedMistake is a mistake that the diagnosis found in a submission: a [result.Claim] without its
@@ -121,6 +127,8 @@ type Notices struct {
 	Refused []decision.Work           // see [decision.Store]
 	Shown   map[string]decision.Facts // see [decision.Store]
 	Arrived decision.Arrivals
+	Earlier map[string][]decision.Version // see [decision.Store.Versions]
+	Terms   decision.Terms
 
 	SupersededBy       map[string]string             // by id; see [students.Student]
 	SecondRepositories map[string][]students.Student // see [students.SecondRepositories]

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/uploaded"
 	"isrgrade/grader/result"
 )
@@ -69,6 +70,8 @@ func isClosed(key string, holds bool, outcome decision.Outcome) bool {
 	switch {
 	case decision.KindOf(key) == decision.KindSeveral:
 		return false // it depends on the decisions about all of the submissions, so [Records] has settled that
+	case key == decision.KeyStaleDeduction:
+		return false // it is asked only while the decision has no answer to it
 	case holds:
 		return slices.Contains(outcome.Answered, key)
 	}
@@ -76,8 +79,8 @@ func isClosed(key string, holds bool, outcome decision.Outcome) bool {
 }
 
 // ConcludeWith returns the conclusion about each student, by id, once a new sheet is read. The entries are all that the
-// sheet and the folders of submissions show of its students' other work.
-func (class Index) ConcludeWith(sheet []uploaded.Row, entries []decision.Entry) Conclusions {
+// sheet and the folders of submissions show of its students' other work. The sheet's lateness is given by id.
+func (class Index) ConcludeWith(sheet []uploaded.Row, entries []decision.Entry, lateness map[string]late.Lateness) Conclusions {
 	inSheet := map[string]bool{}
 	for _, row := range sheet {
 		inSheet[row.ID] = true
@@ -94,6 +97,9 @@ func (class Index) ConcludeWith(sheet []uploaded.Row, entries []decision.Entry) 
 	class.Notices.Refused = nil
 	all := Conclusions{}
 	for _, r := range Records(class) {
+		if shown := lateness[r.ID]; shown.IsKnown {
+			r.see(decision.Status{Late: shown, Draft: r.Status.Draft})
+		}
 		all[r.ID] = Conclude(*r)
 	}
 	return all

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/result"
 )
 
@@ -51,9 +52,9 @@ var newFiles = amend(func(d *decision.Decision) { d.Now.Files = "second upload" 
 
 func TestADecisionSettlesOnlyWhatTheInstructorSaw(t *testing.T) {
 	newScore := amend(func(d *decision.Decision) { d.Now.Score = "60" })
-	nowLate := amend(func(d *decision.Decision) { d.Now.Late = "2 days late" })
+	nowLate := amend(func(d *decision.Decision) { d.Now.Late = late.FromCell("2 days late") })
 	check(t, []rule{
-		{"Accepting settles all of a student's entries.", given(crashes, late, flaky, draft, accept("ada")), nil},
+		{"Accepting settles all of a student's entries.", given(crashes, lateBy2Days, flaky, draft, accept("ada")), nil},
 		{"It settles nothing for other students.", given(crashes, benMissing, accept("ada")), want("without a submission | Ben")},
 		{"A student without a submission can be accepted.", given(benMissing, accept("ben")), nil},
 		{"That student is listed again after handing in text.", given(benMissing, accept("ben"), benTypedText), want("without a submission | handed in text")},
@@ -64,7 +65,7 @@ func TestADecisionSettlesOnlyWhatTheInstructorSaw(t *testing.T) {
 			given(crashes, accept("ada"), newFiles), want("are older | Ada (ada): accepted", "under 30% | Ada")},
 		{"A new measured score does the same.", given(flaky, accept("ada"), newScore), want("are older | 60 instead of 80", "depends on chance | Ada")},
 		{"Work that turns out to be late is listed, but its zero stays settled.",
-			given(crashes, accept("ada"), late, nowLate), want("are older | late", "late work | Ada")},
+			given(crashes, accept("ada"), lateBy2Days, nowLate), want("are older | late", "late work | Ada")},
 		{"Accepting does not settle a failure of the grader.", given(graderFails, accept("ada")), want("the grader failed | Ada | stays")},
 		{"Accepting does not settle a missing result.", given(ungraded, accept("ben")), want("without a current result | Ben | stays")},
 	})
@@ -103,7 +104,7 @@ func TestUndoIsOfferedOnlyForADoubtfulCommand(t *testing.T) {
 
 // Output folders store these keys. If one changed, entries that an instructor has settled would be listed again.
 func TestTheKeysOfEntriesAreStable(t *testing.T) {
-	class := classWith(crashes, doubt(result.DoubtUnused, "b.txt", ""), draft, flaky, late, benTypedText)
+	class := classWith(crashes, doubt(result.DoubtUnused, "b.txt", ""), draft, flaky, lateBy2Days, benTypedText)
 	for id, want := range map[string][]string{
 		"ada": {"zero", "doubt: b.txt", "draft", "flaky"},
 		"ben": {"no submission: handed in text, no file"},

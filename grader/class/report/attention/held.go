@@ -82,13 +82,14 @@ func always(StudentRecord) bool { return true }
 // decisions, and only say whether there is a current one.
 func unlessDecided(r StudentRecord) bool { return r.Decision != nil || !r.program().IsDecided }
 
-// isForOtherFiles reports whether files have arrived since the instructor set points or chose a program. A deduction
-// suits any files.
+// isForOtherFiles reports whether files have arrived since the instructor set points or the lateness, or chose a
+// program. A deduction suits any files.
 func isForOtherFiles(r StudentRecord) bool {
 	d := r.Decision
 	hasOtherFiles := d.Now.Files != "" && d.Now.Files != d.Seen.Files
 	hasOtherChoice := d.Now.Files != "" && !d.IsAboutPresentFiles()
-	return hasOtherFiles && r.Result != nil && r.Result.PointsSet || hasOtherChoice && d.ChoosesProgram
+	return hasOtherFiles && r.Result != nil && r.Result.PointsSet || hasOtherChoice && d.ChoosesProgram ||
+		d.HasLateDoubt(decision.KeyLateOfOtherFiles)
 }
 
 // isRolledBack reports whether the graded files are older than those of an earlier run, and no merge has undone that.

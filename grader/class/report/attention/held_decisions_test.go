@@ -2,6 +2,7 @@ package attention
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"isrgrade/grader/class/record/decision"
@@ -49,6 +50,9 @@ func waysToBeHeld() map[Kind]func(*Index) {
 
 func TestNoKindOfHoldEndsByANoteOrADeduction(t *testing.T) {
 	for _, topic := range allTopics() {
+		if strings.HasPrefix(string(topic.kind), "late-") { // late_test.go has these, which other flags end.
+			continue
+		}
 		cause, found := waysToBeHeld()[topic.kind]
 		if found != (topic.holds != nil) {
 			t.Errorf("%s holds: %t, and is tested: %t", topic.kind, !found, found)

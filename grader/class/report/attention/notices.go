@@ -25,6 +25,8 @@ func IndexOf(m manifest.Manifest, store decision.Store, otherCases []string) Ind
 		Refused:           store.Refused,
 		Shown:             store.Shown,
 		Arrived:           store.Arrived,
+		Earlier:           store.Versions,
+		Terms:             m.Terms(),
 	}
 	if m.Config.Path != "" {
 		notices.ConfigFile = filepath.Base(m.Config.Path)

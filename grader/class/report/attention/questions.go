@@ -67,7 +67,6 @@ func askOtherTrack(r StudentRecord) []Question {
 func askOtherDialect(r StudentRecord) []Question {
 	return r.warn("another dialect", r.program().OtherDialect)
 }
-func askLate(r StudentRecord) []Question { return r.warn(decision.KeyLate, r.Status.Late) }
 func askJudgeError(r StudentRecord) []Question {
 	return r.askIf(!r.program().HasScore(), "", r.program().Cause)
 }
@@ -257,7 +256,10 @@ func askLowScore(r StudentRecord) []Question {
 	case s.measured() == 0 && (s.Cause != "" || s.Verdict == result.CompileFailed):
 		return r.withLateWork(r.askForPoints(decision.KeyZero, cmp.Or(s.CostlyFault.Evidence, s.IfFixed, s.Cause)))
 	case s.isLow() && s.measured() > 0 && !s.PointsSet:
-		problem := wording.JoinWith(": ", s.measured().String()+" points", s.FirstFinding)
+		problem := s.FirstFinding
+		if s.Score == s.measured() {
+			problem = wording.JoinWith(": ", s.Score.String()+" points", problem)
+		}
 		return r.withLateWork(r.askForPoints(s.lowScoreKey(), cmp.Or(s.CostlyFault.Evidence, problem)))
 	}
 	return r.askIf(s.Cause != "", decision.KeyZeroByDeduction, s.Cause)
@@ -276,11 +278,14 @@ func askCostlyFault(r StudentRecord) []Question {
 func (r StudentRecord) askForPoints(key, problem string) []Question {
 	fault := r.program().CostlyFault
 	q := question(key, r.message(problem, ""))
+	if s := r.program(); s.Score != s.measured() { // The list shows the final score beside the entry.
+		q.Problem = wording.JoinWith("; ", "measured "+s.measured().String(), problem)
+	}
 	q.Offer.Note = byHandNote
 	if fault.Cause != "" {
 		q.Offer.Note += ", with a deduction for " + fault.Cause
 	}
-	q.Offer.ReplacesDeduction = r.Status.Late != "" || r.Decision != nil && r.Decision.Deduct != nil
+	q.Offer.ReplacesDeduction = r.Status.Late.IsLate() || r.Decision != nil && r.Decision.Deduct != nil
 	return []Question{q}
 }
 

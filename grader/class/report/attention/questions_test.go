@@ -6,6 +6,7 @@ import (
 
 	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/record/uploaded"
 	"isrgrade/grader/result"
@@ -116,17 +117,18 @@ func TestOnlyAStudentWithPointsAndNoProgramIsAbsent(t *testing.T) {
 
 func TestMoodlesDoubtfulLatenessIsAskedAboutOnlyIfNothingSettlesIt(t *testing.T) {
 	for _, test := range []struct {
-		name, mayBeLate, late string
-		ada                   adasRecord
-		want                  int
+		name string
+		late late.Lateness
+		ada  adasRecord
+		want int
 	}{
-		{"an override may apply", "1 day late", "", adasRecord{}, 1},
-		{"the work is in time", "", "", adasRecord{}, 0},
-		{"it is late in any case", "1 day late", "1 day late", adasRecord{}, 0},
-		{"there is no program", "1 day late", "", adasRecord{noResult: true}, 0},
+		{"an override may apply", late.By(late.Day).AtMost(), adasRecord{}, 1},
+		{"the work is in time", late.By(0), adasRecord{}, 0},
+		{"it is late in any case", late.By(late.Day), adasRecord{}, 0},
+		{"there is no program", late.By(late.Day).AtMost(), adasRecord{noResult: true}, 0},
 	} {
 		r := test.ada.build()
-		r.Status.MayBeLate, r.Status.Late = test.mayBeLate, test.late
+		r.Status.Late = test.late
 		if got := askMayBeLate(r); len(got) != test.want {
 			t.Errorf("%s: asks %+v", test.name, got)
 		}

@@ -38,6 +38,10 @@ type StudentRecord struct {
 	files              string    // the digest of the graded files
 	arrived            time.Time // when those were downloaded
 
+	terms         decision.Terms
+	earlier       []decision.Version // the work that the student has replaced
+	knowsLateness bool               // whether the platform tells the lateness of anybody
+
 	displaces   []string // see [Conclusion]
 	displacedBy string   // the id of another submission of the student, if that counts instead
 }
@@ -91,8 +95,12 @@ func (s *recordSet) of(id, name string) *StudentRecord {
 // recordsOfRun returns the records without decisions and sheets.
 func recordsOfRun(class Index) *recordSet {
 	set := &recordSet{byID: map[string]*StudentRecord{}}
+	knowsLateness := class.knowsLateness()
 	for _, s := range class.Summaries {
 		r := &StudentRecord{ID: s.ID, Name: s.Name, Result: &s, Status: decision.Status{Late: s.Late}}
+		r.terms = class.Notices.Terms
+		r.earlier = class.Notices.Earlier[s.ID]
+		r.knowsLateness = knowsLateness
 		r.Version = class.Notices.Versions[s.ID]
 		r.SupersededBy = class.Notices.SupersededBy[s.ID]
 		r.SecondRepositories = class.Notices.SecondRepositories[s.ID]
@@ -115,9 +123,6 @@ func recordsOfRun(class Index) *recordSet {
 	}
 	for _, p := range roster.Drafts {
 		set.of(p.ID, "").Status.Draft = true
-	}
-	for _, p := range roster.MayBeLate {
-		set.of(p.ID, "").Status.MayBeLate = p.Note
 	}
 	for _, p := range class.Notices.Ungraded {
 		set.of(p.ID, p.Name).Ungraded = &p
@@ -174,16 +179,20 @@ func Records(class Index) []*StudentRecord {
 		if len(r.Rows) == 1 && r.members == 0 {
 			r.Name = cmp.Or(r.Rows[0].Name, r.Name)
 		}
-		status, inSheet := sheets.Statuses[r.ID]
-		if inSheet {
-			r.Status = status
-		}
-		if inSheet && r.Decision != nil {
-			r.Decision = new(r.Decision.InSheet(status))
+		if status, inSheet := sheets.Statuses[r.ID]; inSheet {
+			r.see(status)
 		}
 	}
 	set.resolveOtherWork(class.Notices.WithoutResult)
 	return set.all
+}
+
+// see takes the status that a sheet shows.
+func (r *StudentRecord) see(status decision.Status) {
+	r.Status = status.Or(r.Status)
+	if r.Decision != nil {
+		r.Decision = new(r.Decision.InSheet(r.Status))
+	}
 }
 
 // EntryKeys returns, by student id, the keys of the entries that a decision made now would settle. It omits late work

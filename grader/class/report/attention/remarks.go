@@ -30,7 +30,7 @@ func (class Index) Remarks() (remarks []string) {
 	if len(prebuilt) > 0 && 2*len(prebuilt) < class.countPrograms() {
 		remarks = append(remarks, "most students handed in sources, but an executable was graded for "+countAndName(prebuilt))
 	}
-	return textfmt.MapStrings(append(remarks, class.pinnedRemark()...), textfmt.Visible)
+	return textfmt.MapStrings(slices.Concat(remarks, class.pinnedRemark(), class.lateRemarks()), textfmt.Visible)
 }
 
 // pinnedRemark counts the clones in which the instructor has checked out a commit. If those are at least half, it names

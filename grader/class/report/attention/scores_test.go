@@ -7,6 +7,7 @@ import (
 
 	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/result"
@@ -46,7 +47,7 @@ func TestPointsMustIncludeADeductionThatIsGivenOrDue(t *testing.T) {
 		want   bool
 	}{
 		{"on time", StudentRecord{}, false},
-		{"late", StudentRecord{Status: decision.Status{Late: "1 day"}}, true},
+		{"late", StudentRecord{Status: decision.Status{Late: late.FromCell("1 day")}}, true},
 		{"a deduction", StudentRecord{Decision: &decision.Decision{Deduct: new(result.Points(500))}}, true},
 		{"another decision", StudentRecord{Decision: &decision.Decision{}}, false},
 	} {

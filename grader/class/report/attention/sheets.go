@@ -3,7 +3,6 @@ package attention
 import (
 	"cmp"
 	"slices"
-	"strconv"
 
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/uploaded"
@@ -149,17 +148,6 @@ func askNewer(r StudentRecord) []Question {
 		return r.adviseIf(true, key, problem, advice) // a group has a row for each member, but is asked about only once
 	}
 	return nil
-}
-
-// askMayBeLate asks about work that Moodle calls late by the due date of the class, which may not be the student's.
-func askMayBeLate(r StudentRecord) []Question {
-	problem := "Moodle says " + strconv.Quote(r.Status.MayBeLate) + ", but an override may switch the due date off"
-	advice := "look at the override in Moodle before you deduct points"
-	if r.isFromMoodle {
-		problem = r.Status.MayBeLate + " by the assignment's due date, but the student's own could not be read"
-		advice = "remove the cause that batch has named, and run it again before you deduct points"
-	}
-	return r.adviseIf(r.Status.MayBeLate != "" && r.Status.Late == "", decision.KeyLate, problem, advice)
 }
 
 // askUndated asks about files that no date of a worksheet accounts for, unless the instructor has decided about them.

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/record/uploaded"
 	"isrgrade/grader/result"
@@ -75,8 +76,8 @@ func TestWhatAGradeSheetAddsToTheList(t *testing.T) {
 		{"A cell that cannot be filled is listed.", given(sheetEntry(decision.KindUnfilled, "ada")), want("cells left unchanged | ada")},
 		{"A doubtful match is listed.", given(sheetEntry(decision.KindMatch, "ada")), want("matches to check | ada")},
 		{"Accepting settles an entry from a sheet.", given(sheetEntry(decision.KindMatch, "ada"), accept("ada")), nil},
-		{"Drafts and lateness come from the sheet.", given(status(decision.Status{Draft: true, Late: "1 hour late"})), want("drafts | Ada", "late work | 1 hour late")},
-		{"The sheet's status replaces that of the roster.", given(draft, late, status(decision.Status{})), nil},
+		{"Drafts and lateness come from the sheet.", given(status(decision.Status{Draft: true, Late: late.FromCell("1 hour late")})), want("drafts | Ada", "late work | 1 hour late")},
+		{"The sheet's status replaces that of the roster.", given(draft, lateBy2Days, status(decision.Status{Late: late.By(0)})), nil},
 		{"A status that is newer than a decision lists the student again.",
 			given(accept("ada"), status(decision.Status{Draft: true})), want("are older | draft", "drafts | Ada")},
 		{"The list uses the name in the sheet.", given(crashes, row("ada", "Lovelace, Ada", nil)),

@@ -156,7 +156,7 @@ func resultTopics() []topic {
 
 // recordTopics returns the topics about a student's decisions, lateness and place in the roster.
 func recordTopics() []topic {
-	return []topic{
+	ofDecisions := []topic{
 		{kind: "conflict", ask: ofKind(decision.KindConflict),
 			title: "decisions that differ between the merged folder and a shard or copy; that of the merged folder applies"},
 		{kind: missingProgram, ask: ofKind(decision.KindMissingProgram), holds: always,
@@ -164,10 +164,8 @@ func recordTopics() []topic {
 			title: "chosen programs that are not in the submission, so that isrgrade chose another"},
 		{kind: unusedDecision, ask: askUnusedDecision,
 			title: "decisions for students without a submission"},
-		{kind: lateWork, ask: askLate,
-			title: "late work; lateness itself costs no points"},
-		{kind: "may-be-late", ask: askMayBeLate,
-			title: "work whose due date is not known"},
+	}
+	inRoster := []topic{
 		{kind: "not-in-roster", ask: askNotInRoster,
 			title: "submissions that are not in the roster"},
 		{kind: missing, ask: askMissing,
@@ -175,4 +173,5 @@ func recordTopics() []topic {
 		{kind: "ungraded", ask: askUngraded,
 			title: "left out until batch grades them with the present settings: submissions without a current result"},
 	}
+	return slices.Concat(ofDecisions, lateTopics(), inRoster)
 }

@@ -24,7 +24,7 @@ func causeOfZero(a assessment.Assessment, shown []findings.Finding) string {
 	switch {
 	case r.Verdict == result.JudgeError:
 		return wording.Clip(r.Error, maxCause)
-	case a.Score() == 0 && r.Score > 0 && !a.PointsSet:
+	case a.Score() == 0 && r.Score > a.LateDeduction() && !a.PointsSet:
 		return "a deduction takes all of its " + r.Score.String() + " points"
 	case r.Score > 0 || r.Verdict == result.Accepted:
 		return ""

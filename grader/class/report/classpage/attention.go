@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"isrgrade/grader/class/report/attention"
-	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
 )
 
@@ -70,7 +69,7 @@ func markHeld(rows []rowView, index attention.Index) {
 	holds := attention.Holds(index)
 	for i, summary := range index.Summaries {
 		if holds[summary.ID] != nil {
-			rows[i].Adjusted = wording.JoinWith(", ", "held", rows[i].Adjusted)
+			rows[i].Steps = append(rows[i].Steps, "held")
 		}
 	}
 }

@@ -130,17 +130,14 @@ type rowView struct {
 	person
 	Verdict  string
 	Passed   bool
-	Score    string // "" if there is none
-	Adjusted string // a remark below the score; see adjustment and markHeld
+	Score    string   // "" if there is none
+	Steps    []string // the remarks below the score; see stepsOf and markHeld
 	IsLate   bool
 	IsAbsent bool
 	Cells    []stageCell
 	Mistakes []tag
 	Note     string
 	Words    string // see addSearchWords
-
-	// LostToOutput is what faults of output cost. The cells have the points without those faults.
-	LostToOutput result.Points
 }
 
 type stageCell struct {
@@ -199,7 +196,7 @@ func newIndexView(frame webpage.Frame, index attention.Index) indexView {
 func decisionViews(class []attention.Summary, people []person) []decisionView {
 	var views []decisionView
 	for i, submission := range class {
-		if submission.GradedScore != nil {
+		if submission.GradedScore != nil && submission.Override != "" {
 			views = append(views, decisionView{
 				person: people[i], Measured: *submission.GradedScore, Final: submission.Score,
 				Note:     submission.Override,
@@ -295,9 +292,10 @@ func rowViews(class []attention.Summary, people []person, stages []attention.Sta
 	rows := make([]rowView, len(class))
 	for i, submission := range class {
 		rows[i] = rowView{
-			person: people[i], Verdict: verdictText(submission), Adjusted: adjustment(submission), IsLate: submission.Late != "", Passed: submission.Verdict == result.Accepted,
+			person: people[i], Verdict: verdictText(submission), Steps: stepsOf(submission),
+			IsLate: submission.Late.IsLate(), Passed: submission.Verdict == result.Accepted,
 			Cells: stageCells(submission, stages), Note: submission.Note,
-			Mistakes: faultIDs(submission), LostToOutput: submission.LostToOutput, IsAbsent: submission.IsAbsent(),
+			Mistakes: faultIDs(submission), IsAbsent: submission.IsAbsent(),
 		}
 		if submission.HasScore() {
 			rows[i].Score = submission.Score.String()
@@ -306,16 +304,19 @@ func rowViews(class []attention.Summary, people []person, stages []attention.Sta
 	return rows
 }
 
-// adjustment returns the remark that the table shows below a score that the instructor has changed, such as "measured 80". It
-// returns "" for an unchanged score.
-func adjustment(s attention.Summary) string {
-	switch {
-	case s.PointsSet && (s.IsAbsent() || s.Verdict == result.JudgeError): // there is no measured score to show
-		return "set by hand"
-	case s.GradedScore != nil && *s.GradedScore != s.Score:
-		return "measured " + s.GradedScore.String()
+// stepsOf returns the arithmetic that the table shows below a score. It starts from the stages' cells, which have the
+// points without the faults of output.
+func stepsOf(s attention.Summary) (texts []string) {
+	if s.LostToOutput > 0 {
+		texts = append(texts, s.LostToOutput.String()+" lost to output")
 	}
-	return ""
+	if len(s.Steps) > 0 && !s.IsAbsent() && s.Verdict != result.JudgeError {
+		texts = append(texts, "measured "+s.Steps[0].From.String())
+	}
+	for _, step := range s.Steps {
+		texts = append(texts, step.String())
+	}
+	return texts
 }
 
 func stageCells(submission attention.Summary, stages []attention.StageScore) []stageCell {

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/record/uploaded"
 	"isrgrade/grader/class/report/attention"
@@ -68,20 +69,24 @@ func TestOnlyStudentsOfTheSameNameShowTheirID(t *testing.T) {
 
 func TestWhichScoresAreMarkedAsChanged(t *testing.T) {
 	type summary = attention.Summary
-	measured := new(result.Points(8000))
+	set := assessment.Steps{{Kind: assessment.SetByHand, From: 8000, To: 5000}}
+	deducted := assessment.Steps{
+		{Kind: assessment.LateDeduction, From: 1110, To: 910}, {Kind: assessment.Deduction, From: 910, To: 810},
+	}
 	for _, test := range []struct {
 		situation string
 		summary   summary
 		want      string
 	}{
 		{"nobody has decided", summary{Program: "a.c", Score: 8000}, ""},
-		{"points for an oral exam", summary{PointsSet: true}, "set by hand"},
+		{"points for an oral exam", summary{PointsSet: true, Steps: set}, "set to 50 by hand"},
 		{"the grader has failed", summary{Program: "a.c", Verdict: result.JudgeError}, ""},
-		{"points after that", summary{Program: "a.c", Verdict: result.JudgeError, PointsSet: true}, "set by hand"},
-		{"other points", summary{Program: "a.c", PointsSet: true, GradedScore: measured}, "measured 80"},
-		{"the same points", summary{Program: "a.c", PointsSet: true, GradedScore: measured, Score: 8000}, ""},
+		{"points after that", summary{Program: "a.c", Verdict: result.JudgeError, Steps: set}, "set to 50 by hand"},
+		{"other points", summary{Program: "a.c", PointsSet: true, Steps: set}, "measured 80, set to 50 by hand"},
+		{"late work with a debug print, and a deduction", summary{Program: "a.c", LostToOutput: 200, Steps: deducted},
+			"2 lost to output, measured 11.1, 2 deducted for lateness, 1 deducted"},
 	} {
-		if got := adjustment(test.summary); got != test.want {
+		if got := strings.Join(stepsOf(test.summary), ", "); got != test.want {
 			t.Errorf("%s: got %q, want %q", test.situation, got, test.want)
 		}
 	}

@@ -16,7 +16,7 @@ import (
 	"isrgrade/internal/textfmt"
 )
 
-// A CSVTable is a gradebook without its last column, "held", which is known only once all results are read.
+// A CSVTable is a gradebook without its column "held", which is known only once all results are read.
 type CSVTable struct {
 	stages, ids []string
 	rows        [][]string
@@ -40,11 +40,12 @@ func NewCSVTable(stages []string, results resultSeq) (CSVTable, error) {
 	return table, nil
 }
 
-// Write writes the table, with the reason of each student's hold in the last column.
+// Write writes the table, with the reason of each student's hold in its column.
 func (t CSVTable) Write(w io.Writer, holds map[string]attention.Hold) error {
+	const columnsAfterHeld = 2
 	rows := [][]string{csvHeader(t.stages)}
 	for i, row := range t.rows {
-		rows = append(rows, append(row, csvText(holds[t.ids[i]].Reason())))
+		rows = append(rows, slices.Insert(row, len(row)-columnsAfterHeld, csvText(holds[t.ids[i]].Reason())))
 	}
 	if err := csv.NewWriter(w).WriteAll(rows); err != nil {
 		return fmt.Errorf("write the results as CSV: %w", err)
@@ -58,6 +59,7 @@ func csvHeader(stages []string) []string {
 		csvTexts(stages),
 		[]string{"mistakes", "hidden_cases", "confinement", "cpu_ms", "wall_ms", "peak_rss_kb", "sha256", "note", "late", "members"},
 		[]string{"behavior", "graded_file", "graded_score", "override", "score_if_fixed", "findings", "held"},
+		[]string{"late_seconds", "late_deduction"},
 	)
 }
 
@@ -84,14 +86,24 @@ func csvRow(stages []string, a assessment.Assessment) ([]string, error) {
 		[]string{
 			csvText(strings.Join(mistakes, ";")), strconv.Itoa(result.HiddenCases), csvText(result.Confinement),
 			strconv.FormatInt(used.CPUMS, 10), strconv.FormatInt(used.WallMS, 10), strconv.FormatInt(used.PeakRSSKB, 10),
-			csvText(result.SHA256), csvText(attention.Note(a)), csvText(a.Late),
+			csvText(result.SHA256), csvText(attention.Note(a)), csvText(a.Late.String()),
 			csvText(strings.Join(a.Members, ";")),
 			// The column "behavior" lists the rules that the program gets wrong in a way that has no name in the catalogue.
 			csvText(strings.Join(behaviors, ";")),
 			csvText(result.GradedFile), measured, csvText(a.DecisionNote), ifFixed,
 			csvText(headings(result, shown)),
 		},
+		lateColumns(a),
 	), nil
+}
+
+// lateColumns returns the columns "late_seconds" and "late_deduction".
+func lateColumns(a assessment.Assessment) []string {
+	seconds := ""
+	if a.Lateness().IsExact() {
+		seconds = strconv.FormatInt(int64(a.Lateness().Min), 10)
+	}
+	return []string{seconds, a.LateDeduction().String()}
 }
 
 // scoreColumns returns the columns "score", "graded_score" and "score_if_fixed". Nothing was measured if the grader has

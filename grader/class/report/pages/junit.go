@@ -22,7 +22,7 @@ func WriteJUnit(w io.Writer, results resultSeq) error {
 		if a.ID != "" && a.ID != suite.Name {
 			suite.Name += " (" + a.ID + ")"
 		}
-		suite.Properties = []report.Fact{{Name: "late", Value: a.Late}}
+		suite.Properties = []report.Fact{{Name: "late", Value: a.Late.String()}}
 		if err := report.WriteJUnitSuite(w, a.Result, suite); err != nil {
 			return err
 		}

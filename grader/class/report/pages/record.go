@@ -13,8 +13,9 @@ type ReportRecord struct {
 	Inputs  string            `json:"of"`              // a digest of everything the reports depend on
 	Pages   map[string]string `json:"pages,omitempty"` // a digest of the inputs of each student's page, by id
 	Files   map[string]int64  `json:"files"`           // the size of each report in bytes, by path in the output folder
+	Held    map[string]bool   `json:"held,omitempty"`  // the ids whose page says that the score is not final
 	Summary Summary           `json:"summary"`
-	// CSV is the digest of results.csv as it was written. Releases before 1.17.0 did not record it.
+	// CSV is the digest of results.csv as it was written.
 	CSV string `json:"csv,omitempty"`
 }
 
@@ -29,7 +30,7 @@ func LastRecord(out folder.Folder) (record ReportRecord) {
 // Version is hashed with the inputs of the reports, so changing it forces the reports to be rewritten. "batch" does not
 // need it, because it notices a new release by the digest of its own executable. "merge" and "decide" do, because they
 // know only the digest of the executable that graded the class.
-const Version = "20"
+const Version = "21"
 
 // IsCurrent reports whether all the reports exist in out, and were made from inputs with the given digest.
 func (r ReportRecord) IsCurrent(out, inputs string) bool {

@@ -39,6 +39,7 @@ type Input struct {
 	Participants map[string]string
 	// Displaced is the result of [attention.Displaced]. Only WriteFeedback needs it.
 	Displaced map[string]string
+	Held      map[string]bool // see [ReportRecord]; Write finds it by itself
 }
 
 // Write writes all reports in one pass over the results, and replaces each file atomically. The argument last describes
@@ -51,6 +52,7 @@ func Write(class Input, last ReportRecord) (ReportRecord, error) {
 		Input: class, last: last, names: pageNames(class.Run.Submissions), page: report.NewPageWriter(class.Tracks),
 		digests: map[string]string{},
 	}
+	w.Held = last.Held
 	// Concealing hidden cases removes a result's fingerprint, a hash of the program's output. The
 	// instructor's index page needs it to point out programs that behave alike.
 	fingerprints := map[string]string{}
@@ -98,12 +100,16 @@ func Write(class Input, last ReportRecord) (ReportRecord, error) {
 		return ReportRecord{}, err
 	}
 	sizes, err := fileSizes(class.Out)
-	return ReportRecord{Files: sizes, Pages: w.digests, Summary: summarize(index), CSV: CSVDigest(class.Out)}, err
+	return ReportRecord{Files: sizes, Pages: w.digests, Held: w.Held, Summary: summarize(index), CSV: CSVDigest(class.Out)}, err
 }
 
 // finish writes the reports that need the whole class, and removes the pages that it no longer has.
-func (w writer) finish(index attention.Index, table CSVTable) error {
-	writeTable := func(file io.Writer) error { return table.Write(file, attention.Holds(index)) }
+func (w *writer) finish(index attention.Index, table CSVTable) error {
+	holds := attention.Holds(index)
+	if err := w.markHeld(holds); err != nil {
+		return err
+	}
+	writeTable := func(file io.Writer) error { return table.Write(file, holds) }
 	if err := replaceFile(w.Out, folder.CSVFile, writeTable); err != nil {
 		return err
 	}
@@ -111,6 +117,29 @@ func (w writer) finish(index attention.Index, table CSVTable) error {
 		return err
 	}
 	return w.writeClassPage(index)
+}
+
+// markHeld writes those pages again that have assumed the last run's holds wrongly. Holds depend on the whole class.
+func (w *writer) markHeld(holds map[string]attention.Hold) error {
+	assumed := w.Held
+	w.Held = map[string]bool{}
+	w.last = ReportRecord{}
+	for _, id := range w.IDs {
+		if holds[id] != nil {
+			w.Held[id] = true
+		}
+		if w.Held[id] == assumed[id] {
+			continue
+		}
+		r, err := w.Result(id)
+		if err == nil {
+			err = w.writePage(r.Conceal(w.Run.Show))
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func (w writer) writeClassPage(index attention.Index) error {
@@ -168,20 +197,25 @@ func (w writer) writePages(results resultSeq) ([]attention.Summary, error) {
 			return nil, err
 		}
 		summaries = append(summaries, attention.Summarize(r))
-		name := filepath.Join(folder.PageFolder, w.names[r.ID])
-		w.digests[r.ID] = journal.HexDigest(fmt.Sprintf("%q", []any{Version, w.Inputs(r.ID), name, w.Run.Site, w.Run.Show, w.Run.PageShow[r.ID]}))
-		if w.digests[r.ID] == w.last.Pages[r.ID] && w.last.hasFile(w.Out, name) {
-			continue
-		}
-		var page bytes.Buffer
-		if err := w.render(&page, r); err != nil {
-			return nil, fmt.Errorf("write the page of %s: %w", r.ID, err)
-		}
-		if err := writeIfChanged(w.Out, name, page.Bytes()); err != nil {
+		if err := w.writePage(r); err != nil {
 			return nil, err
 		}
 	}
 	return summaries, nil
+}
+
+func (w writer) writePage(r assessment.Assessment) error {
+	name := filepath.Join(folder.PageFolder, w.names[r.ID])
+	inputs := []any{Version, w.Inputs(r.ID), name, w.Run.Site, w.Run.Show, w.Run.PageShow[r.ID], w.Held[r.ID]}
+	w.digests[r.ID] = journal.HexDigest(fmt.Sprintf("%q", inputs))
+	if w.digests[r.ID] == w.last.Pages[r.ID] && w.last.hasFile(w.Out, name) {
+		return nil
+	}
+	var page bytes.Buffer
+	if err := w.render(&page, r); err != nil {
+		return fmt.Errorf("write the page of %s: %w", r.ID, err)
+	}
+	return writeIfChanged(w.Out, name, page.Bytes())
 }
 
 // render writes a student's page. The result's hidden cases are concealed according to the setting for
@@ -196,16 +230,8 @@ func (w writer) render(page io.Writer, r assessment.Assessment) error {
 	}
 	options := PageOptionsOf(r)
 	options.Site, options.Source = w.Run.Site, w.Source(r.ID)
+	options.IsHeld = w.Held[r.ID]
 	return w.page(page, r.Result, options)
-}
-
-// PageOptionsOf returns what a student's page shows of an assessment besides its result.
-func PageOptionsOf(a assessment.Assessment) report.PageOptions {
-	return report.PageOptions{
-		Title: a.DisplayName(), Facts: []report.Fact{{Name: "Submission", Value: a.ID}, {Name: "Late", Value: a.Late}},
-		Commit: a.Commit, FinalScore: a.FinalScore, DecisionNote: a.DecisionNote, Deduction: a.Deduction,
-		Deducted: a.Deducted,
-	}
 }
 
 func writeIfChanged(out, name string, content []byte) error {

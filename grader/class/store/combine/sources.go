@@ -8,6 +8,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"reflect"
 	"slices"
 	"strings"
 	"time"
@@ -136,6 +137,11 @@ func (c FolderSet) run() manifest.Manifest {
 		if shard.Run.Time.After(whole.Time) {
 			whole.Time = shard.Run.Time
 		}
+		for i, student := range whole.Submissions {
+			if at := students.Index(shard.Run.Submissions, student.ID); at >= 0 && shard.Run.Shard.Has(student.ID) {
+				whole.Submissions[i].Late = shard.Run.Submissions[at].Late // Only its shard remembers that of earlier runs.
+			}
+		}
 		maps.Copy(whole.Rollbacks, shard.Run.Rollbacks)
 		whole.Newest = manifest.JoinNewest(whole.Newest, shard.Run.Newest)
 		maps.Copy(whole.PageShow, shard.Run.PageShow)
@@ -189,6 +195,10 @@ func checkSameClass(first, shard *Source) error {
 	if shard.Run.Total != first.Run.Total {
 		return refusal.New("run every shard again with the same settings; changed points grade nothing again",
 			"%s is of %s points, and %s of %s", first.Path, first.Run.Total, shard.Path, shard.Run.Total)
+	}
+	if !reflect.DeepEqual(shard.Run.Late, first.Run.Late) {
+		return refusal.New("run every shard again with the same settings; a changed rule grades nothing again",
+			"%s and %s have different late rules", first.Path, shard.Path)
 	}
 	return nil
 }

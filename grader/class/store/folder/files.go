@@ -79,6 +79,7 @@ func (f Folder) readRun() (storedRun, error) {
 		return storedRun{}, fmt.Errorf("read %s: the schema is %q; want %q",
 			f.path(manifestFile), m.Schema, currentSchema())
 	}
+	m.upgradePossibleLateness(text)
 	return upgradeRun(m, number), nil
 }
 

@@ -15,10 +15,11 @@ import (
 // and 1.5.0 had no log. They stored only the current decisions, in Written, Given and Merged.
 type storedFacts struct {
 	decision.Store
-	Records []storedRecord            `json:"log"` // decoded instead of Store.Log, which has the same JSON key
-	Written map[string]storedOverride `json:"decisions"`
-	Given   map[string]storedCommand  `json:"commands"`
-	Merged  map[string]storedCommand  `json:"merged_commands"` // the commands that the shards had at the last merge
+	Records  []storedRecord            `json:"log"` // decoded instead of Store.Log, which has the same JSON key
+	Written  map[string]storedOverride `json:"decisions"`
+	Given    map[string]storedCommand  `json:"commands"`
+	Merged   map[string]storedCommand  `json:"merged_commands"` // the commands that the shards had at the last merge
+	InSheets map[string]storedStatus   `json:"sheet"`           // decoded instead of Store.Statuses
 	// Release 1.6.0 stored the filled sheets instead of rows.
 	Filled []filledSheet `json:"filled"`
 }
@@ -52,6 +53,7 @@ const unknownShard = "?"
 // decisions when they are replayed.
 func (f storedFacts) upgraded() decision.Store {
 	store := f.Store.Clone()
+	store.Statuses = upgradeStatuses(f.InSheets)
 	log := logUpgrade{&store, map[string]decision.Adjustment{}}
 	for _, r := range f.Records {
 		log.add(r)

@@ -15,7 +15,7 @@ func (m Manifest) Decisions(store decision.Store) map[string]decision.Decision {
 		set := c.Adjustment.In(m.Total)
 		d := decision.Decision{
 			Seen: c.Facts, Now: store.Shown[id], Does: set.Describe(),
-			Points: set.Points, Deduct: set.Deduct, Total: m.Total,
+			Points: set.Points, Deduct: set.Deduct, Late: set.Late, Total: m.Total,
 			ChosenAt:       store.ChosenAt(id),
 			CanUndo:        set.ChangesGrade(),
 			ChoosesProgram: set.Program != "",
@@ -33,6 +33,9 @@ func (m Manifest) Decisions(store decision.Store) map[string]decision.Decision {
 	}
 	return all
 }
+
+// Terms returns the run's settings on which a final score depends.
+func (m Manifest) Terms() decision.Terms { return decision.Terms{Total: m.Total, Rule: m.Late} }
 
 // IsPending reports whether the program that is chosen for a student differs from the choice that this run graded, so
 // that another run is needed. An empty program means that isrgrade chooses. IsPending returns false for a student

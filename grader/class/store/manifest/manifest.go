@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/store/journal"
 	"isrgrade/grader/result"
@@ -28,6 +29,7 @@ type Manifest struct {
 	Schema      string               `json:"schema"`
 	Title       string               `json:"title"`
 	Total       result.Total         `json:"points,omitzero"`  // of the reports; the stored results are of 100
+	Late        *late.Rule           `json:"late,omitempty"`   // nil if lateness costs nothing
 	Site        string               `json:"site,omitempty"`   // the web site that the pages link to
 	Date        string               `json:"date,omitempty"`   // the date of the run
 	Time        time.Time            `json:"time,omitzero"`    // when the last batch began; a merge keeps the latest

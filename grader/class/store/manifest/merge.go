@@ -36,7 +36,6 @@ func (m Manifest) WithStudent(id string, other Manifest) Manifest {
 	hasID := func(p students.Person) bool { return p.ID == id }
 	gaps.Missing = replace(gaps.Missing, theirs.Missing, func(p students.Person) bool { return p.ID == id || slices.Contains(keys, p.ID) })
 	gaps.Unknown, gaps.Drafts = replace(gaps.Unknown, theirs.Unknown, hasID), replace(gaps.Drafts, theirs.Drafts, hasID)
-	gaps.MayBeLate = replace(gaps.MayBeLate, theirs.MayBeLate, hasID)
 	gaps.Named = replace(gaps.Named, theirs.Named, func(n students.Naming) bool { return n.Submission == id })
 	gaps.Several = replace(gaps.Several, theirs.Several, func(s students.PersonSubmissions) bool { return slices.Contains(s.Submissions, id) })
 	m.Roster = &gaps

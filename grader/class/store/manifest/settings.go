@@ -32,6 +32,9 @@ const HiddenSeed = "suites.hidden.seed"
 // TotalKey is the path of the setting for [Manifest.Total].
 const TotalKey = "points"
 
+// LateKey is the path of the setting for [Manifest.Late].
+const LateKey = "late"
+
 // StatesTotal reports whether the settings say how many points the assignment has, even if that is 100.
 func (m Manifest) StatesTotal() bool { return m.Total != 0 || m.Values[TotalKey] != "" }
 
@@ -72,10 +75,11 @@ func DroppedSettings(last Manifest, stated Stated) map[string]string {
 			dropped[path] = value
 		}
 	}
-	// The way back to the default output penalty or total is to delete its line from the file.
+	// The way back to the default output penalty, total or late rule is to delete its line from the file.
 	if stated.File.Path == last.Config.Path && stated.File.Digest != last.Config.Digest {
 		delete(dropped, result.OutputPenaltyKey)
 		delete(dropped, TotalKey)
+		maps.DeleteFunc(dropped, func(path, _ string) bool { return strings.HasPrefix(path, LateKey+".") })
 	}
 	// The first extra cases change the default weight of the instructor's cases. Without any, it has had no effect.
 	was, now := stated.LastValues, stated.Values

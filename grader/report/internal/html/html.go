@@ -31,12 +31,19 @@ type PageOptions struct {
 	Facts  []Fact // further facts about the program
 	Commit string
 	Source result.Source
-	// FinalScore is shown in place of the result's score, and DecisionNote says why.
+	// FinalScore is shown in place of the result's score. Steps lead to it, and DecisionNote says why.
 	FinalScore   *result.Points
+	Steps        []ScoreStep
 	DecisionNote string
-	// Deduction, such as "10 points deducted: late", is shown in place of DecisionNote. Deducted is its number.
-	Deduction string
-	Deducted  result.Points
+	ScoreNote    string // a sentence on what may still change the score
+	IsHeld       bool   // whether the score waits for the instructor
+}
+
+// A ScoreStep is one change of a score.
+type ScoreStep struct {
+	Text   string        // such as "2 deducted"
+	Score  result.Points // after the step
+	Remark string        // a further sentence, or ""
 }
 
 // A Fact is a named value that a report lists, unless the value is empty.

@@ -25,8 +25,10 @@ type studentPage struct {
 
 	FinalScore   *result.Points // see [PageOptions]
 	DecisionNote string
-	Deduction    *deductionView // nil if there is none
-	Exercise     string         // the track's title; "" for an unknown track
+	Steps        []ScoreStep
+	ScoreNote    string
+	IsHeld       bool
+	Exercise     string // the track's title; "" for an unknown track
 	VerdictText  string
 	Passed       bool
 	Facts        []Fact
@@ -100,7 +102,7 @@ func newStudentPage(frame webpage.Frame, raw result.Result, tracks *Dialects, op
 	r := textfmt.MapStrings(raw, textfmt.VisibleLines)
 	page := studentPage{
 		Frame: frame, Result: r, FinalScore: options.FinalScore, DecisionNote: options.DecisionNote,
-		Deduction:   newDeductionView(r, options),
+		Steps: options.Steps, ScoreNote: options.ScoreNote, IsHeld: options.IsHeld,
 		VerdictText: wording.VerdictText(r.Verdict), Passed: r.Verdict == result.Accepted,
 		Facts: facts(r, options), Hidden: wording.HiddenText(r), NotRun: wording.NotRunText(r),
 		Penalty: wording.JoinNonEmpty(wording.PenaltyText(r), wording.UnreadableText(r)),

@@ -1,0 +1,65 @@
+package decision
+
+import (
+	"slices"
+	"time"
+
+	"isrgrade/grader/class/record/late"
+	"isrgrade/grader/internal/wording"
+	"isrgrade/grader/result"
+)
+
+// This file finds the decisions and the earlier versions of a student's work that lateness puts in doubt.
+
+// lateDoubts returns the keys of the parts of a decision that may not suit the present lateness. A doubt lasts until
+// a command answers it, even if other commands have updated the facts since.
+func lateDoubts(set Adjustment, seen, now Facts) (keys []string) {
+	hasOtherFiles := now.Files != "" && now.Files != seen.Files
+	if set.Late != nil && (hasOtherFiles || slices.Contains(seen.Unanswered, KeyLateOfOtherFiles)) {
+		keys = append(keys, KeyLateOfOtherFiles)
+	}
+	// Where a platform only marks late work, new files show that it is later.
+	isLater := now.Late.IsLaterThan(seen.Late) || hasOtherFiles && now.Late.Max == late.Forever
+	isStale := seen.Late.IsLate() && isLater
+	if now.HasRule {
+		isStale = !seen.HasRule && !seen.Late.IsOnTime()
+	}
+	if set.Deduct != nil && (isStale || slices.Contains(seen.Unanswered, KeyStaleDeduction)) {
+		keys = append(keys, KeyStaleDeduction)
+	}
+	return keys
+}
+
+// HasLateDoubt reports whether the decision has the doubt [KeyLateOfOtherFiles] or [KeyStaleDeduction].
+func (d Decision) HasLateDoubt(key string) bool {
+	return slices.Contains(lateDoubts(Adjustment{Deduct: d.Deduct, Late: d.Late}, d.Seen, d.Now), key)
+}
+
+// A Version is work of a student that had a score, and was then replaced.
+type Version struct {
+	Earned     result.Points `json:"earned"` // the measured score of 100
+	Late       late.Lateness `json:"late,omitzero"`
+	ReplacedAt time.Time     `json:"replaced"` // when the run began that found other work
+}
+
+// replacedBy returns the version with the facts f, if it had a score and the facts now are of later work. A student may
+// also hand in the same files again.
+func (f Facts) replacedBy(now Facts, at time.Time) []Version {
+	earned, hasScore := f.measured()
+	hasSameTime := now.Late.HandedIn != 0 && now.Late.HandedIn == f.Late.HandedIn
+	if !hasScore || now.Files == f.Files && (hasSameTime || !now.Late.IsLaterThan(f.Late)) {
+		return nil
+	}
+	return []Version{{earned, f.Late, at}}
+}
+
+// Score returns the version's final score with a deduction of the given points, which may be nil.
+func (v Version) Score(deduct *result.Points, terms Terms) result.Points {
+	decided := Adjustment{Deduct: deduct}.Of(terms.Total)
+	return decided.final(v.Earned, inTotal(v.Earned, terms.Total), v.Late.Min, terms).score
+}
+
+func (v Version) historyLine(total result.Total) string {
+	measured := "the measured score was " + inTotal(v.Earned, total).String()
+	return timeText(v.ReplacedAt) + ", an earlier version is replaced: " + wording.JoinWith(", ", measured, v.Late.String())
+}

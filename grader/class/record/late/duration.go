@@ -1,0 +1,112 @@
+package late
+
+import (
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+
+	"isrgrade/internal/textfmt"
+)
+
+// This file reads and writes lengths of time, in the forms that people and platforms use.
+
+// A Duration is a number of seconds.
+type Duration int64
+
+// The units of a [Duration]. A day has 24 hours, also when the clocks change.
+const (
+	Second  Duration = 1
+	Minute           = 60 * Second
+	Hour             = 60 * Minute
+	Day              = 24 * Hour
+	Forever          = 100_000 * Day
+)
+
+// A unit has an English name as in Moodle, and the words that stand for it. Those are separated by spaces, and cover
+// the main languages of Moodle's worksheet.
+type unit struct {
+	size        Duration
+	name, words string
+}
+
+func units() []unit {
+	return []unit{
+		{Day, "day", "d day days tag tage tagen día días dia dias dies jour jours giorno giorni dag dagen dagar"},
+		{Hour, "hour", "h hr hrs hour hours stunde stunden hora horas hores heure heures ora ore uur uren timme timmar"},
+		{Minute, "min", "m min mins minute minutes minuten minuto minutos minuti minut minuts minuut minuter"},
+		{Second, "sec", "s sec secs second seconds sek sekunde sekunden segundo segundos seconde secondes secondi"},
+	}
+}
+
+// String returns the duration in words, as in "1 day 2 hours".
+func (d Duration) String() string {
+	var parts []string
+	for _, u := range units() {
+		if d >= u.size {
+			parts = append(parts, textfmt.Plural(int64(d/u.size), u.name, u.name+"s"))
+		}
+		d %= u.size
+	}
+	return strings.Join(parts, " ")
+}
+
+var (
+	termPattern  = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`(\d{1,6})\pZ*(\pL+)`) })
+	clockPattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`^(\d+):(\d\d):(\d\d)$`) })
+)
+
+// sumTerms adds up the numbers with units in a text, and returns the largest unit and the rest of the text. That unit
+// is 0 if there is no term, or an unknown unit.
+func sumTerms(text string) (sum, largest Duration, rest string) {
+	for _, term := range termPattern().FindAllStringSubmatch(strings.ToLower(text), -1) {
+		at := slices.IndexFunc(units(), func(u unit) bool { return slices.Contains(strings.Fields(u.words), term[2]) })
+		if at < 0 {
+			return 0, 0, text
+		}
+		count, _ := strconv.Atoi(term[1]) // The pattern allows only a few digits.
+		sum += Duration(count) * units()[at].size
+		largest = max(largest, units()[at].size)
+	}
+	return sum, largest, termPattern().ReplaceAllString(text, "")
+}
+
+// DurationAdvice tells a user what [ParseDuration] takes.
+const DurationAdvice = "give 0, or whole numbers with units, as in 15m, 36h, 3d or 1d 2h"
+
+// ParseDuration reads a time that a person has written, such as "1d 2h" or "15 minutes", and reports whether it is one.
+func ParseDuration(text string) (Duration, bool) {
+	sum, largest, rest := sumTerms(text)
+	return sum, text == "0" || largest > 0 && strings.TrimSpace(rest) == "" && sum < Forever
+}
+
+// FromWorksheet reads the part of a status in which Moodle's worksheet says how late the work is. Moodle prints the
+// largest unit and the next one, and cuts off the rest, so "1 day late" is from 24 to under 25 hours.
+func FromWorksheet(text string) Lateness {
+	sum, largest, rest := sumTerms(text)
+	if sum == 0 || sum >= Forever || strings.ContainsAny(rest, "0123456789") {
+		l := Marked()
+		l.Words = text
+		return l
+	}
+	precision := map[Duration]Duration{Day: Hour, Hour: Minute, Minute: Second, Second: Second}[largest]
+	return Lateness{IsKnown: true, Min: sum, Max: sum + precision - Second}
+}
+
+// FromCell reads a cell of a roster's column for lateness, which has a time, or says yes or no.
+func FromCell(cell string) Lateness {
+	text := strings.ToLower(clockPattern().ReplaceAllString(cell, "${1}h ${2}m ${3}s")) // Gradescope's form
+	if d, isTime := ParseDuration(text); isTime {
+		return By(d)
+	}
+	switch strings.Trim(text, "0:.,-–— ") {
+	case "", "n", "no", "false", "on time", "on-time", "ontime", "not late", "early", "none":
+		return By(0)
+	case "y", "yes", "true", "late", "x":
+		return Marked()
+	case "unknown", "n/a", "?":
+		return Lateness{}
+	}
+	return FromWorksheet(cell)
+}

@@ -1,0 +1,96 @@
+// Package late says how late a student's work is, and what an assignment's late rule makes of that. It does no I/O.
+package late
+
+import (
+	"cmp"
+	"time"
+)
+
+// Lateness is how long after the student's own due date the work arrived, as far as a platform tells. Moodle's web
+// service gives Min == Max. Its worksheet gives a range, and Canvas only Min > 0. The zero value is unknown.
+type Lateness struct {
+	IsKnown bool     `json:"known"`
+	Min     Duration `json:"min"`
+	Max     Duration `json:"max"` // [Forever] if the platform gives no limit
+	// IsOfGroup is set if the range comes from the different due dates of a group's members.
+	IsOfGroup bool `json:"group,omitempty"`
+	// Words is what the platform says about late work, if that cannot be read as a time.
+	Words string `json:"words,omitempty"`
+	// Due and HandedIn are the student's due date and the time of the work, in Unix time; 0 if unknown.
+	Due      int64 `json:"due,omitempty"`
+	HandedIn int64 `json:"handed_in,omitempty"`
+	// HasPenalty is set if the platform is known to deduct points for late work itself.
+	HasPenalty bool `json:"penalty,omitempty"`
+}
+
+// By returns an exact lateness. Work that is late by 0 is on time.
+func By(d Duration) Lateness { return Lateness{IsKnown: true, Min: d, Max: d} }
+
+// Marked returns the lateness of work that a platform calls late, without saying by how much.
+func Marked() Lateness { return Lateness{IsKnown: true, Min: Second, Max: Forever} }
+
+// Between returns the lateness of work that was handed in at the given time. A zero due date means that there is none.
+func Between(due, handedIn time.Time) Lateness {
+	if due.IsZero() {
+		return Lateness{IsKnown: true, HandedIn: handedIn.Unix()}
+	}
+	l := By(Duration(max(0, handedIn.Unix()-due.Unix())))
+	l.Due = due.Unix()
+	l.HandedIn = handedIn.Unix()
+	return l
+}
+
+// AtMost returns the lateness of the same work for a student whose due date may be later, or switched off.
+func (l Lateness) AtMost() Lateness {
+	l.Min = 0
+	l.Due = 0
+	return l
+}
+
+// IsLate reports whether the work is certainly late, at least for one member of a group.
+func (l Lateness) IsLate() bool { return l.Min > 0 || l.IsOfGroup }
+
+// IsOnTime reports whether the work is certainly not late.
+func (l Lateness) IsOnTime() bool { return l.IsKnown && l.Max == 0 }
+
+// IsExact reports whether the lateness is known to the second.
+func (l Lateness) IsExact() bool { return l.IsKnown && l.Min == l.Max }
+
+// IsLaterThan reports whether l is certainly more than other.
+func (l Lateness) IsLaterThan(other Lateness) bool { return other.IsKnown && l.Min > other.Max }
+
+// Contradicts reports whether no work can be as late as both say. Two routes tell the same with different precision.
+func (l Lateness) Contradicts(other Lateness) bool {
+	return l.IsLaterThan(other) || other.IsLaterThan(l)
+}
+
+// With returns the lateness of a group's work, given that of a further member.
+func (l Lateness) With(member Lateness) Lateness {
+	if !l.IsKnown || !member.IsKnown {
+		return cmp.Or(l, member)
+	}
+	if l.Due != member.Due {
+		l.Due = 0
+	}
+	differs := l.Min != member.Min || l.Max != member.Max
+	l.IsOfGroup = l.IsOfGroup || differs && max(l.Min, member.Min) > 0
+	l.Min = min(l.Min, member.Min)
+	l.Max = max(l.Max, member.Max)
+	l.Words = cmp.Or(l.Words, member.Words)
+	return l
+}
+
+// String says how late the work is, as in "3 days 2 hours late". It is "" unless the work is late, or may be.
+func (l Lateness) String() string {
+	switch {
+	case l.Max == 0:
+		return ""
+	case l.Max == Forever:
+		return cmp.Or(l.Words, "late")
+	case l.IsOfGroup && l.Min > 0:
+		return l.Min.String() + " to " + l.Max.String() + " late"
+	case l.Min == 0:
+		return "up to " + l.Max.String() + " late"
+	}
+	return l.Min.String() + " late"
+}

@@ -1,0 +1,27 @@
+package late
+
+import "isrgrade/grader/result"
+
+// A Rule says what late work costs. It is the key "late" of grading.yaml.
+type Rule struct {
+	// Deduct is taken for each started Per. It is a percentage of all points if IsPercent is set, and else points.
+	Deduct    result.Points `json:"deduct"`
+	IsPercent bool          `json:"percent,omitempty"`
+	Per       Duration      `json:"per"`
+	Grace     Duration      `json:"grace"` // moves the due date
+	Until     Duration      `json:"until"` // work that is later than this after the grace gets 0; [Forever] for no limit
+}
+
+// Periods returns the number of started days or hours for which the rule deducts points from work that is late by d.
+func (r Rule) Periods(d Duration) int64 { return int64((max(0, d-r.Grace) + r.Per - 1) / r.Per) }
+
+// IsTooLate reports whether work that is late by d gets 0.
+func (r Rule) IsTooLate(d Duration) bool { return d-r.Grace > r.Until }
+
+// CostsTheSame reports whether the rule treats two delays alike.
+func (r Rule) CostsTheSame(a, b Duration) bool {
+	if r.IsTooLate(a) || r.IsTooLate(b) {
+		return r.IsTooLate(a) == r.IsTooLate(b)
+	}
+	return r.Deduct == 0 || r.Periods(a) == r.Periods(b)
+}
