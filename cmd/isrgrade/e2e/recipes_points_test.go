@@ -93,7 +93,7 @@ func checkTopic(t *testing.T, track *cases.Track, stage string) {
 	_, moved := afterRecipe(t, track, "Cases for one topic", stage)
 	for _, mistake := range ranking.Of(track)[:ranking.Main] {
 		id := cmp.Or(mistake.Form, mistake.ID)
-		isException := id == "equality-to-stay" && stage == "1-log" // the page names it
+		isException := id == "equality-to-stay" && stage == "1-log" // it fails nearly everything, and moves by 3.5
 		switch points := moved[id]; {
 		case mistake.Stage == stage && points >= 0 && !failsWholeStage(t, track, id):
 			t.Errorf("%s is of this topic, and moves by %+.2f points", id, points)
