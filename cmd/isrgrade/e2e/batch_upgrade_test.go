@@ -17,6 +17,7 @@ import (
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/grader"
+	"isrgrade/internal/testing/fakemoodle"
 	"isrgrade/internal/testing/tier"
 )
 
@@ -28,10 +29,12 @@ import (
 // and the same with --shard 1/2 -o shard-1 and --shard 2/2 -o shard-2. Both programs print
 // fixed replies. Ann's also knows that release's hidden cases of seed 8, so it loses
 // points on any others. From release 1.2.0 on, graded also has the title and the override of remembered.txtar.
-// From 2.0.0 on, that override is in agreed.yaml, since fill compares the scores with their settings file.
+// In 2.0.0 and 2.1.0, that override is in agreed.yaml, since fill compares the scores with their settings file.
+// From 3.0.0 on, decide has made every decision.
 // log.txtar, sheets.txtar, accepted.txtar and varied.txtar say how the folders with decisions, with filled sheets
 // and with hidden variations were made, penalty.txtar those with faults of output, twenty.txtar the one with
-// 20 points, and exports.txtar, edition.txtar, edition2.txtar, edition3.txtar and tracks.txtar the exports.
+// 20 points, late.txtar and sent.txtar those with late work, and exports.txtar, edition.txtar, edition2.txtar,
+// edition3.txtar and tracks.txtar the exports.
 // Remove /tmp/course after writing an archive, because the folders remember that path and would read its files.
 func TestIntegrationFoldersOfEarlierReleasesKeepTheirScores(t *testing.T) {
 	tier.IntegrationAndEval(t)
@@ -55,6 +58,9 @@ func TestIntegrationFoldersOfEarlierReleasesKeepTheirScores(t *testing.T) {
 			testscript.Run(t, testscript.Params{
 				Files:     upgradeScripts(t, releases, i),
 				Condition: releaseCondition(releases, i),
+				Cmds: map[string]func(*testscript.TestScript, bool, []string){
+					"moodle": fakemoodle.ScriptCommand(), "readdress": scriptReaddress,
+				},
 				Setup: func(env *testscript.Env) error {
 					env.Setenv("PATH", filepath.Dir(binary)+string(os.PathListSeparator)+tools)
 					env.Setenv("XDG_CACHE_HOME", filepath.Join(env.WorkDir, "cache"))
