@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -110,12 +111,11 @@ func (c mirroredClass) wantNote(kinds []moodleroute.NoteKind, want moodleroute.N
 
 // once returns a hook that acts on the first request for a function.
 func once(function string, act func() fakemoodle.Action) fakemoodle.Hook {
-	isDone := false
+	var isDone atomic.Bool
 	return func(request fakemoodle.Request) fakemoodle.Action {
-		if isDone || !request.Is(function) {
+		if !request.Is(function) || isDone.Swap(true) {
 			return fakemoodle.Proceed
 		}
-		isDone = true
 		return act()
 	}
 }

@@ -303,8 +303,8 @@ func TestOneChangeInALargeClassTakesFewRequests(t *testing.T) {
 		t.Fatal(err)
 	}
 	c.want(ada, "100/100 1 [feedback.html]")
-	// The command makes one more, to test the token.
-	if requests := 1 + len(c.site.Requests()); requests >= 30 {
-		t.Errorf("%d requests; want fewer than 30", requests)
+	// The command makes one more, to test the token. It reads the class before and after the write.
+	if requests := 1 + len(c.site.Requests()); requests >= 2*25 {
+		t.Errorf("%d requests; want fewer than 25 for each reading", requests)
 	}
 }

@@ -2,6 +2,7 @@ package grades
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"isrgrade/grader/class/platform/gradeplan"
@@ -16,6 +17,7 @@ import (
 	"isrgrade/grader/class/session"
 	"isrgrade/grader/class/store/folder"
 	"isrgrade/grader/report"
+	"isrgrade/internal/lists"
 	"isrgrade/internal/suggest"
 )
 
@@ -45,16 +47,25 @@ func (b Grades) MoodleStudents(live *moodle.ClassState) (map[int64]moodleroute.P
 		}
 	}
 	absentID := session.AbsentIDFunc(b.Run.Submissions, session.LoadState(b.out).StoredRoster().Listed().Missing(b.Run.Roster))
+	earlier := mirror.Earlier{Submissions: b.Run.Submissions, Gone: b.Run.Gone, Rows: b.Store.Rows}
+	earlier.RecallNumbers(live)
 	all := map[int64]moodleroute.Person{}
-	for user, person := range (mirror.Earlier{Rows: b.Store.Rows}).People(live) {
+	for user, person := range earlier.People(live) {
 		student := moodleroute.Person{Student: person.Student()}
 		student.ID = absentID(student.Student)
 		if person.Number != "" {
 			student.Keys = append(student.Keys, uploaded.ParticipantKey(person.Number))
 		}
+		shown := student.ID
 		if submission, found := byKey[person.User]; found {
 			student.ID, student.Graded = submission.ID, submission.Version.Moodle
+			shown = submission.ID
 		}
+		if live.TeamSubmission { // A bare number names a group in the other commands.
+			student.Keys = slices.DeleteFunc(student.Keys, func(key string) bool { return key == person.Number })
+			shown = person.User
+		}
+		student.Keys = lists.AppendNew([]string{shown}, student.Keys...)
 		all[user] = student
 	}
 	return all, nil
@@ -66,27 +77,33 @@ func (b Grades) ReadMoodle(ctx context.Context, client *moodle.Client, tracks re
 	if err != nil {
 		return nil, err
 	}
-	in := moodleroute.Input{Client: client, Log: &moodleroute.Log{Save: folder.Folder(b.out).WriteSent}}
-	if err := folder.Folder(b.out).ReadSent(in.Log); err != nil {
+	out := folder.Folder(b.out)
+	in := moodleroute.Input{Client: client, Log: &moodleroute.Log{Save: out.WriteSent, Keep: out.KeepBeforeSend}}
+	if err := out.ReadSent(in.Log); err != nil {
 		return nil, err
 	}
-	if in.Pages, err = b.pagesToSend(tracks); err != nil {
+	in.IsUnedited = pages.UneditedFunc(out)
+	in.ReadClass = func(ctx context.Context) (*moodle.ClassState, map[int64]moodleroute.Person, error) {
+		live, err := client.Class(ctx, address.Module)
+		if err != nil {
+			return nil, nil, err
+		}
+		if err := live.CheckPoints(); err != nil {
+			return nil, nil, refusal.New("then run the command again", "%v", err)
+		}
+		people, err := b.MoodleStudents(live)
+		return live, people, err
+	}
+	book, err := moodleroute.Read(ctx, in)
+	if err != nil {
 		return nil, err
 	}
-	if in.Live, err = client.Class(ctx, address.Module); err != nil {
-		return nil, err
-	}
-	if err := in.Live.CheckPoints(); err != nil {
-		return nil, refusal.New("then run the command again", "%v", err)
-	}
-	if in.People, err = b.MoodleStudents(in.Live); err != nil {
-		return nil, err
-	}
-	return moodleroute.Read(ctx, in)
+	book.Pages, err = b.pagesToSend(tracks, book.RevealedNames())
+	return book, err
 }
 
 // pagesToSend returns the students' pages. It refuses those of other results than b has.
-func (b Grades) pagesToSend(tracks report.Tracks) (map[string]pages.Page, error) {
+func (b Grades) pagesToSend(tracks report.Tracks, names map[string]string) (map[string]pages.Page, error) {
 	out := folder.Folder(b.out)
 	results, err := out.ReadJournal()
 	if err != nil {
@@ -101,7 +118,7 @@ func (b Grades) pagesToSend(tracks report.Tracks) (map[string]pages.Page, error)
 		return nil, err
 	}
 	plan := session.Scope{Out: b.out, Tracks: tracks, Students: session.LoadState(b.out).StoredRoster()}
-	return pages.ToSend(session.Stored(plan, state.Run, results, state.Store).ForReports(state.Run))
+	return pages.ToSend(session.Stored(plan, state.Run, results, state.Store).ForReports(state.Run), names)
 }
 
 // CheckCurrent returns a *refusal.Error if a run or a decision has changed the output folder since b was read.
@@ -136,5 +153,5 @@ func (b *Grades) RememberMoodle(
 	if err := b.Remember(record, tracks); err != nil {
 		return err
 	}
-	return book.Log.Settle()
+	return book.Log.Settle(r)
 }

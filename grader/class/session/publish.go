@@ -40,6 +40,9 @@ func (s *Session) publish(m manifest.Manifest) (Report, error) {
 	if err := s.Writer.WriteManifest(m); err != nil {
 		return Report{}, err
 	}
+	if err := pages.RecordOldPages(s.Folder); err != nil {
+		return Report{}, err
+	}
 	record, hadFeedback := pages.LastRecord(s.Folder), pages.StoredFeedback(s.Scope.Out)
 	if s.Scope.Feedback == "" { // this run writes no feedback archive, so remove the old one
 		if err := pages.RemoveFeedback(s.Scope.Out); err != nil {

@@ -53,6 +53,7 @@ func (s *Site) fileAt(address string) (content string, found bool) {
 		for _, sub := range attempts {
 			if name, ok := strings.CutPrefix(address, areaPath(submissionArea, sub.id)); ok {
 				content, found = sub.files[name]
+				found = found && (sub.user == 0 || !s.find(sub.user).LostFiles)
 			}
 		}
 	}

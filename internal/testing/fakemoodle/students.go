@@ -18,6 +18,7 @@ type Student struct {
 	Due         time.Time // an override of the assignment's due date
 	Extension   time.Time
 	Suspended   bool // the enrolment is
+	LostFiles   bool // Moodle lists the files of the submission, but cannot find them
 	Unconfirmed bool // the account is, so that Moodle gives neither its status nor its gradebook
 }
 

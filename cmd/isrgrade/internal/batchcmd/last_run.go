@@ -151,6 +151,9 @@ func feedbackPlatform(ctx *cli.Context, state *session.StoredState, found collec
 	if ctx.IsSet("feedback") {
 		return pages.Platform(strings.ToLower(ctx.String("feedback")))
 	}
+	if found.Mirror != nil && !state.Previous.IsFromMoodle { // From now on, "grades send" takes the pages.
+		return ""
+	}
 	return state.Feedback(found.Submissions)
 }
 

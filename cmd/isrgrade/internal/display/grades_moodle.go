@@ -3,11 +3,13 @@ package display
 import (
 	"io"
 	"slices"
+	"strings"
 
 	"isrgrade/grader/class/grades"
 	"isrgrade/grader/class/platform/gradeplan"
 	"isrgrade/grader/class/platform/moodleroute"
 	"isrgrade/grader/class/platform/planreport"
+	"isrgrade/grader/class/store/folder"
 	"isrgrade/internal/textfmt"
 )
 
@@ -109,8 +111,32 @@ func MoodleVerification(out io.Writer, r, listed moodleroute.Result, book grades
 	for _, d := range unmatched {
 		l.line("%s has %s in the results, but Moodle does not list that student for you.", d.Student, d.Score)
 	}
-	l.adviseSending(r, news, listed)
+	if r.Surprises == nil {
+		l.adviseSending(r, news, listed)
+	}
+	MoodleSurprises(out, r, book, command)
 	writeOpenEntries(out, book)
+}
+
+// MoodleSurprises says what Moodle has done otherwise than planned, and how to go on.
+func MoodleSurprises(out io.Writer, r moodleroute.Result, book grades.Grades, command GradesCommand) {
+	l := moodleList(out, r, book, command)
+	var ids []string
+	for _, surprise := range r.Surprises {
+		l.line("When %s was written, Moodle changed something otherwise than planned:", surprise.Student)
+		for _, change := range surprise.Changes {
+			l.line("  %s", change)
+		}
+		if surprise.Kept != "" {
+			l.line("  What was there before is in %s", folder.Folder(book.Folder()).BeforeSend(surprise.Kept))
+		}
+		ids = append(ids, surprise.ID)
+	}
+	if ids != nil {
+		l.line("No further grade is sent until you answer. Find the cause in Moodle, and restore what is lost.")
+		l.offer("To leave Moodle as it then is", Verify, "--accept", strings.Join(ids, ","))
+		l.offer("To write the final score, and go on", Write, "--replace", strings.Join(ids, ","))
+	}
 }
 
 // adviseSending offers the command for the grades and pages that can still be sent.
@@ -129,7 +155,7 @@ func (l differenceList) writeNotes(notes []moodleroute.Note) {
 	for _, note := range notes {
 		l.line("%s: %d", noteTitle(note.Kind), len(note.Students))
 		shown := note.Students
-		if !note.Kind.IsProblem() && note.Kind != moodleroute.Penalized {
+		if !note.Kind.IsProblem() && note.Kind != moodleroute.Penalized && note.Kind != moodleroute.PageEndangersFile {
 			shown = []string{textfmt.FirstFew(shown, maxNamedStudents)}
 		}
 		for _, student := range shown {
@@ -147,6 +173,11 @@ func noteTitle(kind moodleroute.NoteKind) string {
 			"workflow hides; send again after the release",
 		moodleroute.PageWouldReopen: "no new page, because saving it would open the student's next attempt",
 		moodleroute.PageRefused:     "no page, because a file could not be transferred",
+		moodleroute.PageEndangersFile: "no page, because saving it would drop a colleague's file, which may be " +
+			"larger than the course allows",
+		moodleroute.EditedPage: "students who keep an earlier page beside the new one, because somebody may have " +
+			"edited it; delete it in Moodle if it is not needed",
+		moodleroute.Unreadable: "not written or checked, because Moodle refuses to show their work or their grades",
 		moodleroute.GroupWouldReopen: "groups that get no grade, because their members cannot be written together, " +
 			"and the first would open the next attempt; grade them in Moodle",
 		moodleroute.ChangedMeanwhile: "not written, because something has changed in Moodle while this command ran",

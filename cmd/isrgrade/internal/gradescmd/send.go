@@ -1,6 +1,7 @@
 package gradescmd
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -17,6 +18,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class/grades"
 	"isrgrade/grader/class/platform/gradeplan"
+	"isrgrade/grader/class/platform/moodle"
 	"isrgrade/grader/class/platform/moodleroute"
 	"isrgrade/internal/suggest"
 	"isrgrade/internal/textfmt"
@@ -47,6 +49,9 @@ func send(c *console.Console, ctx *cli.Context) error {
 	planned, err := j.plan()
 	if err != nil {
 		return err
+	}
+	if planned.Surprises != nil {
+		return j.reportSurprises(planned)
 	}
 	if err := c.Print(func(out io.Writer) { display.MoodleChanges(out, planned, j.book, j.command) }); err != nil {
 		return err
@@ -124,6 +129,9 @@ func (j *moodleJob) write(planned moodleroute.Result) error {
 	sent, err := j.moodle.Send(j.ctx.Context, planned, bar.Sent)
 	bar.Finish()
 	count := textfmt.Plural(sent.Grades, "grade", "grades") + " and " + textfmt.Plural(sent.Pages, "page", "pages")
+	if errors.Is(err, moodle.ErrRubric) {
+		return usage.Errorf("stopped after %s: %w", count, err)
+	}
 	if err != nil {
 		const text = "stopped after %s, so run the same command to finish: %w"
 		return fmt.Errorf(text, count, moodlelogin.Explain(err))
@@ -146,11 +154,19 @@ func (j *moodleJob) verify(listed moodleroute.Result) error {
 	if err := j.remember(verified); err != nil {
 		return err
 	}
+	if verified.Surprises != nil && listed.Writes != nil { // The rest of the class would bury them.
+		return j.reportSurprises(verified)
+	}
 	err = j.c.Print(func(out io.Writer) { display.MoodleVerification(out, verified, listed, j.book, j.command) })
 	if err == nil && !verified.HasArrived() {
 		return exit.ErrNotPassed
 	}
 	return err
+}
+
+func (j *moodleJob) reportSurprises(r moodleroute.Result) error {
+	err := j.c.Print(func(out io.Writer) { display.MoodleSurprises(out, r, j.book, j.command) })
+	return cmp.Or(err, exit.ErrNotPassed)
 }
 
 func (j *moodleJob) remember(r moodleroute.Result) error {

@@ -34,9 +34,12 @@ type Session struct {
 	Client  *moodle.Client
 	Address moodle.Address
 	User    moodle.SiteInfo
+
+	token string
 }
 
-// Open logs in to the target's site. It tries MOODLE_TOKEN, then the stored token, and then asks on the terminal.
+// Open logs in to the target's site. It tries MOODLE_TOKEN unless another site has accepted that, then the stored
+// token, and then asks on the terminal.
 func Open(ctx context.Context, c *console.Console, target Target) (Session, error) {
 	address, err := moodle.ParseAddress(target.Address)
 	if err != nil {
@@ -52,7 +55,7 @@ func Open(ctx context.Context, c *console.Console, target Target) (Session, erro
 	if err != nil {
 		return Session{}, Explain(err)
 	}
-	if err := markKnown(address.Site); err != nil {
+	if err := markAccepted(address.Site, session.token); err != nil {
 		c.PrintNotes([]string{fmt.Sprintf("cannot record that you use this Moodle: %v", err)})
 	}
 	return session, nil
@@ -60,11 +63,16 @@ func Open(ctx context.Context, c *console.Console, target Target) (Session, erro
 
 func logIn(ctx context.Context, c *console.Console, address moodle.Address, isExposed bool) (Session, error) {
 	problem := "you are not logged in to " + address.Site
+	stored := storedToken(address.Site)
 	for _, have := range []struct{ name, token string }{
 		{console.TokenVariable, c.MoodleToken},
-		{"the stored token", storedToken(address.Site)},
+		{"the stored token", stored},
 	} {
 		if have.token == "" {
+			continue
+		}
+		if owner := ownerOf(have.token); owner != "" && owner != address.Site && have.token != stored {
+			problem = have.name + " is that of " + owner + ", so it is not sent to " + address.Site
 			continue
 		}
 		session, err := tryToken(ctx, address, have.token)
@@ -97,7 +105,7 @@ func logIn(ctx context.Context, c *console.Console, address moodle.Address, isEx
 func tryToken(ctx context.Context, address moodle.Address, token string) (Session, error) {
 	client := moodle.NewClient(address.Site, token)
 	user, err := client.SiteInfo(ctx)
-	return Session{Client: client, Address: address, User: user}, err
+	return Session{Client: client, Address: address, User: user, token: token}, err
 }
 
 // Explain adds advice to an error of the web service that the user can correct, and makes it a usage error. It returns

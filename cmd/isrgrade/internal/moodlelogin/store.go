@@ -1,7 +1,9 @@
 package moodlelogin
 
 import (
+	"crypto/sha256"
 	"encoding/json/v2"
+	"fmt"
 	"io"
 	"os"
 	"path/filepath"
@@ -9,11 +11,13 @@ import (
 	"isrgrade/internal/osfile"
 )
 
-// These are the files in the user's configuration folder. Each has a JSON object with the sites' addresses as its
-// keys, so a token can only go back to the site that gave it. The known sites outlast the removal of the tokens.
+// These are the files in the user's configuration folder. The first two have a JSON object with the sites'
+// addresses as its keys, so a token can only go back to the site that gave it. The third has the site for the hash of
+// each token that one has accepted. Only the first is removed if a submission could read it.
 const (
 	tokensFile = "moodle-tokens.json"
 	sitesFile  = "moodle-sites.json"
+	ownersFile = "moodle-token-sites.json"
 )
 
 // pathOf returns the path of one of those files.
@@ -28,16 +32,16 @@ func readFile[T any](name string) map[string]T {
 	if err != nil {
 		return map[string]T{}
 	}
-	var bySite map[string]T
+	var byKey map[string]T
 	text, _ := os.ReadFile(path)
-	if json.Unmarshal(text, &bySite) != nil || bySite == nil {
+	if json.Unmarshal(text, &byKey) != nil || byKey == nil {
 		return map[string]T{}
 	}
-	return bySite
+	return byKey
 }
 
-// addToFile stores a site's value in a file that only the user can read, and returns the file's path.
-func addToFile[T any](name, site string, value T) (string, error) {
+// addToFile stores a value in a file that only the user can read, and returns the file's path.
+func addToFile[T any](name, key string, value T) (string, error) {
 	path, err := pathOf(name)
 	if err != nil {
 		return "", err
@@ -45,9 +49,9 @@ func addToFile[T any](name, site string, value T) (string, error) {
 	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
 		return "", err
 	}
-	bySite := readFile[T](name)
-	bySite[site] = value
-	write := func(w io.Writer) error { return json.MarshalWrite(w, bySite, json.Deterministic(true)) }
+	byKey := readFile[T](name)
+	byKey[key] = value
+	write := func(w io.Writer) error { return json.MarshalWrite(w, byKey, json.Deterministic(true)) }
 	return path, osfile.Replace(path, 0o600, write)
 }
 
@@ -74,4 +78,19 @@ func markKnown(site string) error {
 	}
 	_, err := addToFile(sitesFile, site, true)
 	return err
+}
+
+func hashOf(token string) string { return fmt.Sprintf("%x", sha256.Sum256([]byte(token))) }
+
+// ownerOf returns the site that has accepted a token, or "".
+func ownerOf(token string) string { return readFile[string](ownersFile)[hashOf(token)] }
+
+// markAccepted records that the user has logged in to a site with a token.
+func markAccepted(site, token string) error {
+	if ownerOf(token) == "" {
+		if _, err := addToFile(ownersFile, hashOf(token), site); err != nil {
+			return err
+		}
+	}
+	return markKnown(site)
 }

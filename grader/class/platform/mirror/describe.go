@@ -40,7 +40,7 @@ func (r reading) describe(earlier Earlier) *description {
 		section.IDs = append(section.IDs, id)
 		section.Keys = append(section.Keys, person.Keys...)
 		section.Keys = append(section.Keys, students.OtherID(person.ID))
-		if note := whyNoProgram(s.Work); note != "" || !s.Work.HasWork() {
+		if note := whyNoProgram(s); note != "" || !s.Work.HasWork() {
 			d.addMissing(person, note, r.whyNoZero(s))
 			continue
 		}
@@ -62,10 +62,12 @@ func (r reading) describe(earlier Earlier) *description {
 	return d
 }
 
-// whyNoProgram returns why some work cannot be graded, or "".
-func whyNoProgram(work moodle.SubmissionRecord) string {
-	switch files := work.Files(); {
-	case work.HasWork() && len(files) == 0:
+// whyNoProgram returns why a student's work cannot be graded, or "".
+func whyNoProgram(s moodle.Student) string {
+	switch files := s.Work.Files(); {
+	case s.Refusal != nil:
+		return "the work cannot be read: " + s.Refusal.Error()
+	case s.Work.HasWork() && len(files) == 0:
 		return students.TextAlone
 	case sizeOf(files) > moodle.MaxFileSize:
 		return "handed in more than " + textfmt.Size(moodle.MaxFileSize, " ") + ", which is not downloaded"

@@ -133,7 +133,7 @@ func (e Earlier) checkLinks(class *moodle.ClassState) error {
 		isKnown[strconv.FormatInt(number, 10)] = true
 	}
 	for _, row := range e.Rows {
-		if number := row.Snapshot.Participant; number != "" && !isKnown[number] {
+		if number := row.Snapshot.Participant; number != "" && !isKnown[number] && !class.HidesNumbers {
 			const problem = "%s has read a worksheet with participant %s, whom this assignment does not have"
 			return refusal.New("give each assignment an output folder of its own", problem, e.Out, number)
 		}

@@ -1,6 +1,7 @@
 package mirror
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -37,33 +38,36 @@ type Source struct {
 // Update brings the mirror in dir up to date, and downloads only the submissions that have changed. After an error, the
 // mirror keeps its index, and the next call goes on where this one has stopped.
 func Update(ctx context.Context, dir string, from Source, earlier Earlier) (err error) {
-	for range maxReadings {
-		if err = from.update(ctx, dir, earlier); !errors.Is(err, moodle.ErrFileChanged) {
+	for reading := 1; reading <= maxReadings; reading++ {
+		if err = from.update(ctx, dir, earlier, reading == maxReadings); !errors.Is(err, moodle.ErrFileChanged) {
 			break
 		}
 	}
 	return err
 }
 
-func (from Source) update(ctx context.Context, dir string, earlier Earlier) error {
+func (from Source) update(ctx context.Context, dir string, earlier Earlier, isLastReading bool) error {
 	class, err := from.Client.Class(ctx, from.Address.Module)
 	if err != nil {
 		return err
 	}
+	earlier.RecallNumbers(class)
 	if err := earlier.checkLinks(class); err != nil {
 		return err
 	}
 	due, dueErr := from.Client.DueDates(ctx, class.Assignment, class.Students...)
-	d := reading{class, due, time.Now()}.describe(earlier)
-	d.Address = from.Address.String()
-	if dueErr != nil {
-		d.Notes = append(d.Notes, dueNote(len(class.Students)-len(due), dueErr))
+	if moodle.IsLost(dueErr) {
+		return dueErr
 	}
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return err
 	}
-	if err := from.downloadChanged(ctx, dir, d); err != nil {
+	d, err := from.fetch(ctx, dir, reading{class, due, time.Now()}, earlier, isLastReading)
+	if err != nil {
 		return err
+	}
+	if dueErr != nil {
+		d.Notes = append(d.Notes, dueNote(len(class.Students)-len(due), dueErr))
 	}
 	if err := osfile.WriteFile(filepath.Join(dir, RosterFile), d.roster, 0o600); err != nil {
 		return err
@@ -74,8 +78,35 @@ func (from Source) update(ctx context.Context, dir string, earlier Earlier) erro
 	return d.removeOthers(dir)
 }
 
-func (from Source) downloadChanged(ctx context.Context, dir string, d *description) error {
-	marker := func(s students.Student) string { return d.Address + " " + s.Version.Moodle }
+// fetch downloads what has changed, and describes the class. If Moodle refuses the files of only some submissions, their
+// authors are listed as students without a program. A missing file counts as such a refusal only in the last reading.
+func (from Source) fetch(
+	ctx context.Context, dir string, r reading, earlier Earlier, isLastReading bool,
+) (*description, error) {
+	d := r.describe(earlier)
+	refusals, err := from.downloadChanged(ctx, dir, d)
+	if err != nil {
+		return nil, err
+	}
+	for i, s := range r.class.Students {
+		id, _ := earlier.place(r.class, s)
+		err := refusals[id]
+		mayHaveChanged := errors.Is(err, moodle.ErrFileChanged) && !isLastReading
+		if mayHaveChanged || err != nil && len(refusals) == len(d.Submissions) {
+			return nil, fmt.Errorf("download the submission of %q: %w", s.FullName, err)
+		}
+		r.class.Students[i].Refusal = cmp.Or(err, s.Refusal)
+	}
+	if len(refusals) > 0 {
+		d = r.describe(earlier)
+	}
+	d.Address = from.Address.String()
+	return d, nil
+}
+
+// downloadChanged returns, by id, why Moodle does not give the files of some submissions.
+func (from Source) downloadChanged(ctx context.Context, dir string, d *description) (map[string]error, error) {
+	marker := func(s students.Student) string { return from.Address.String() + " " + s.Version.Moodle }
 	changed := slices.DeleteFunc(slices.Clone(d.Submissions), func(s students.Student) bool {
 		stored, _ := os.ReadFile(markerOf(dir, s.Program)) // what cannot be read is downloaded again
 		return string(stored) == marker(s) && isWhole(filepath.Join(dir, s.Program), d.files[s.Program])
@@ -84,23 +115,26 @@ func (from Source) downloadChanged(ctx context.Context, dir string, d *descripti
 	group, groupCtx := errgroup.WithContext(ctx)
 	group.SetLimit(maxDownloads)
 	var mutex sync.Mutex
-	done := 0
+	done, refusals := 0, map[string]error{}
 	for _, s := range changed {
 		group.Go(func() error {
-			if err := from.download(groupCtx, dir, s.Program, d.files[s.Program], marker(s)); err != nil {
-				return fmt.Errorf("download the submission %q: %w", s.Person().Label(), err)
-			}
+			err := from.download(groupCtx, dir, s.Program, d.files[s.Program], marker(s))
 			mutex.Lock()
 			defer mutex.Unlock()
+			if moodle.IsRefusal(err) {
+				refusals[s.ID] = err
+			} else if err != nil {
+				return fmt.Errorf("download the submission %q: %w", s.Person().Label(), err)
+			}
 			done++
 			from.Progress(done, len(changed))
 			return nil
 		})
 	}
 	if err := group.Wait(); err != nil {
-		return err
+		return nil, err
 	}
-	return ctx.Err()
+	return refusals, ctx.Err()
 }
 
 // isWhole reports whether a folder has as many files and bytes as were handed in.

@@ -40,9 +40,12 @@ const (
 // IsLost reports whether a request has had no answer.
 func IsLost(err error) bool { return errors.Is(err, ErrConnection) || errors.Is(err, ErrBadReply) }
 
-// unlessRefusal returns nil if Moodle has answered, but will not tell something to this teacher.
+// IsRefusal reports whether Moodle has answered a request, and declined it.
+func IsRefusal(err error) bool { return errors.Is(err, ErrNoRights) || errors.Is(err, ErrRefused) }
+
+// unlessRefusal returns nil if Moodle will not tell something to this teacher.
 func unlessRefusal(err error) error {
-	if errors.Is(err, ErrNoRights) || errors.Is(err, ErrRefused) || errors.Is(err, errAccess) {
+	if IsRefusal(err) || errors.Is(err, errAccess) {
 		return nil
 	}
 	return err
@@ -78,6 +81,7 @@ var (
 	errAccess      = fmt.Errorf("%w", ErrServiceOff)
 	errNoRecord    = fmt.Errorf("%w", ErrRefused) // an id is unknown
 	errNoParameter = fmt.Errorf("%w", ErrRefused)
+	errNoFile      = fmt.Errorf("%w; %w", ErrFileChanged, ErrRefused)
 	errType        = fmt.Errorf("%w", ErrRefused) // PHP has met a value of the wrong type
 )
 
@@ -105,7 +109,7 @@ func (f failure) kind() error {
 	case "missingparam":
 		return errNoParameter
 	case "filenotfound":
-		return ErrFileChanged
+		return errNoFile
 	case "upload_error_ini_size", "upload_error_form_size", "fileoversized", "userquotalimit":
 		return ErrTooLarge
 	}

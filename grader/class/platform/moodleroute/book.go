@@ -5,12 +5,14 @@
 // Invariants:
 //   - A student is read again just before a write, which is dropped if the work or the grade has changed.
 //   - Each write is in the [Log] before it is made, and is repeated only after a read has shown that it did not arrive.
+//   - After a write, the student is compared with what was planned. A [Surprise] stops all writes until it is answered.
 //   - Comments, the files of colleagues and the state of a marking workflow stay as they are.
 package moodleroute
 
 import (
 	"cmp"
 	"context"
+	"slices"
 	"sync"
 	"time"
 
@@ -30,17 +32,21 @@ type Person struct {
 // An Input is what a [Book] is made from.
 type Input struct {
 	Client *moodle.Client
-	Live   *moodle.ClassState
-	People map[int64]Person      // by user id
-	Pages  map[string]pages.Page // by the id of a submission
-	Log    *Log
+	// ReadClass returns the class as Moodle has it now, and who each user id is in the output folder.
+	ReadClass  func(context.Context) (*moodle.ClassState, map[int64]Person, error)
+	IsUnedited func(file []byte) bool // whether it is a page just as isrgrade has written it
+	Log        *Log
 }
 
 // A Book is the latest that is known of an assignment's grades in Moodle.
 type Book struct {
 	Input
-	students []*student
-	failures []Note // of the writes that were not made
+	Live  *moodle.ClassState
+	Pages map[string]pages.Page // by the id of a submission; the caller sets them
+
+	fileLimit int64 // see [moodle.Client.FeedbackFileLimit]
+	students  []*student
+	failures  []Note // of the writes that were not made
 
 	// Several writes run at a time. Each has its own students, and they share these fields.
 	mutex  sync.Mutex
@@ -51,30 +57,45 @@ type Book struct {
 // Read reads the grades of the class.
 func Read(ctx context.Context, in Input) (*Book, error) {
 	b := &Book{Input: in}
-	return b, b.readClass(ctx)
+	err := b.readClass(ctx)
+	if err == nil {
+		b.fileLimit, err = b.Client.FeedbackFileLimit(ctx, b.Live.Assignment)
+	}
+	return b, err
 }
 
 func (b *Book) readClass(ctx context.Context) error {
-	var q moodle.Query
-	b.students = nil
-	for _, participant := range b.Live.Students {
-		s := &student{Student: participant, person: b.People[participant.UserID]}
-		b.students = append(b.students, s)
-		// Asking for the status of a student without work would create an empty submission.
-		b.ask(&q, s, s.Work.HasWork() || b.Live.TeamSubmission)
-	}
-	grades, err := b.Client.Grades(ctx, b.Live.Assignment)
+	live, people, err := b.ReadClass(ctx)
 	if err != nil {
 		return err
 	}
-	b.grades = map[int64]moodle.Grade{}
+	grades, err := b.Client.Grades(ctx, live.Assignment)
+	if err != nil {
+		return err
+	}
+	b.Live, b.students, b.grades = live, nil, map[int64]moodle.Grade{}
 	b.addGrades(grades)
-	return b.read(ctx, q, b.students)
+	var q moodle.Query
+	for _, participant := range live.Students {
+		s := &student{Student: participant, person: people[participant.UserID]}
+		b.students = append(b.students, s)
+		// Anybody else has no feedback, and asking for the status would create an empty submission.
+		_, hasRecord := grades[s.UserID]
+		b.ask(&q, s, s.Work.HasWork() || hasRecord || live.TeamSubmission)
+	}
+	if _, err := b.read(ctx, q, b.students); err != nil {
+		return err
+	}
+	if !slices.ContainsFunc(b.students, func(s *student) bool { return !s.isRefused() }) {
+		return b.students[0].Refusal // That is about the teacher, and not about a student.
+	}
+	return nil
 }
 
-// reread reads all about some students again, with one request.
-func (b *Book) reread(ctx context.Context, all []*student) error {
-	var q moodle.Query
+// reread reads all about some students again, with one request. On the way, it deletes the page from a used draft, if
+// that has an id, and reports whether it has.
+func (b *Book) reread(ctx context.Context, all []*student, used draft) (isDeleted bool, err error) {
+	q := moodle.Query{UsedDraft: used.id, UsedFile: used.name}
 	for _, s := range all {
 		b.ask(&q, s, true)
 	}
@@ -82,8 +103,11 @@ func (b *Book) reread(ctx context.Context, all []*student) error {
 	if b.Live.IsBlind() || b.Live.MarkingWorkflow {
 		q.GradesSince = new(b.unseenSince())
 	}
-	return b.read(ctx, q, all)
+	r, err := b.read(ctx, q, all)
+	return r.IsFileDeleted, err
 }
+
+func (s *student) isRefused() bool { return s.Refusal != nil }
 
 func (b *Book) ask(q *moodle.Query, s *student, withStatus bool) {
 	q.Gradebook = append(q.Gradebook, s.UserID)
@@ -95,10 +119,10 @@ func (b *Book) ask(q *moodle.Query, s *student, withStatus bool) {
 	}
 }
 
-func (b *Book) read(ctx context.Context, q moodle.Query, all []*student) error {
+func (b *Book) read(ctx context.Context, q moodle.Query, all []*student) (moodle.Readings, error) {
 	r, err := b.Client.Read(ctx, b.Live.Assignment, q)
 	if err != nil {
-		return err
+		return r, err
 	}
 	b.mutex.Lock()
 	defer b.mutex.Unlock()
@@ -113,7 +137,7 @@ func (b *Book) read(ctx context.Context, q moodle.Query, all []*student) error {
 		s.dueRefusal = r.DueRefusals[s.UserID]
 		s.setRecord(s.Status.Newest.Grade, b.grades[s.UserID])
 	}
-	return nil
+	return r, nil
 }
 
 // addGrades takes the changes in Moodle's list of grades. Replies may overtake each other.

@@ -1,8 +1,10 @@
 package moodleroute
 
 import (
+	"sync"
 	"time"
 
+	"isrgrade/grader/class/platform/moodle"
 	"isrgrade/grader/class/record/uploaded"
 )
 
@@ -11,6 +13,10 @@ import (
 type Log struct {
 	Receipts map[int64]Receipt      `json:"receipts"` // by user id
 	Save     func(object any) error `json:"-"`        // replaces the file
+	// Keep stores files about a user in a new folder, and returns its name.
+	Keep func(user int64, files map[string][]byte) (string, error) `json:"-"`
+
+	mutex sync.Mutex
 }
 
 // A Receipt is what was sent for one student.
@@ -18,12 +24,18 @@ type Receipt struct {
 	// Base takes the place of the one that the output folder has, until [Log.Settle] is called.
 	Base uploaded.Base `json:"base,omitempty"`
 	Page string        `json:"page,omitempty"` // the digest of the last page that has arrived
+	// PageName and PageTime are those that Moodle has then listed for its file. Releases up to 3.0.0 stored none.
+	PageName string    `json:"page_name,omitempty"`
+	PageTime time.Time `json:"page_time,omitzero"`
+	Surprise *Surprise `json:"surprise,omitempty"` // the one that the instructor has yet to answer
 	// OnlyPageAt is the time at which the student's form was last saved, if our page was then its only file.
 	OnlyPageAt time.Time `json:"only_page_at,omitzero"`
 }
 
 // update changes the receipts of some students, and stores the log.
 func (l *Log) update(all []*student, change func(at int, receipt *Receipt)) error {
+	l.mutex.Lock()
+	defer l.mutex.Unlock()
 	if l.Receipts == nil {
 		l.Receipts = map[int64]Receipt{}
 	}
@@ -35,8 +47,18 @@ func (l *Log) update(all []*student, change func(at int, receipt *Receipt)) erro
 	return l.Save(l)
 }
 
-// Settle forgets the grades, once the output folder has stored a plan that was made with them.
-func (l *Log) Settle() error {
+func (l *Log) forgetSurprises(answered []*student) error {
+	if answered == nil {
+		return nil
+	}
+	return l.update(answered, func(_ int, receipt *Receipt) { receipt.Surprise = nil })
+}
+
+// Settle forgets the grades, and the surprises that a plan answers, once the output folder has stored that plan.
+func (l *Log) Settle(r Result) error {
+	if err := l.forgetSurprises(r.answered); err != nil {
+		return err
+	}
 	hadGrades := false
 	for user, receipt := range l.Receipts {
 		hadGrades = hadGrades || receipt.Base != nil
@@ -60,10 +82,20 @@ func (l *Log) applyTo(rows uploaded.Rows, all []*student) uploaded.Rows {
 	return rows.With(written)
 }
 
-func (l *Log) pageOf(s *student) string { return l.Receipts[s.UserID].Page }
+func (l *Log) receiptOf(s *student) Receipt {
+	l.mutex.Lock()
+	defer l.mutex.Unlock()
+	return l.Receipts[s.UserID]
+}
+
+// isSentPage reports whether a feedback file is still the upload of our last page.
+func (l *Log) isSentPage(s *student, file moodle.File) bool {
+	receipt := l.receiptOf(s)
+	return file.Name == receipt.PageName && file.TimeModified.Equal(receipt.PageTime)
+}
 
 // hasOnlyPage reports whether the student's form is as it was when our page was its only file.
 func (l *Log) hasOnlyPage(s *student) bool {
-	at := l.Receipts[s.UserID].OnlyPageAt
+	at := l.receiptOf(s).OnlyPageAt
 	return !at.IsZero() && at.Equal(s.record.TimeModified)
 }

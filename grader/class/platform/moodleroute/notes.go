@@ -27,6 +27,9 @@ const (
 	PageAfterRelease                 // the page might replace a file that a marking workflow hides
 	PageWouldReopen
 	PageRefused
+	PageEndangersFile // saving it might drop a colleague's file
+	EditedPage        // an earlier page stays beside the new one
+	Unreadable
 	GroupWouldReopen // its members need several writes, and the first would open the next attempt
 	ChangedMeanwhile
 	NotSaved
@@ -46,8 +49,8 @@ const (
 
 // IsProblem reports whether something has not arrived that should have.
 func (k NoteKind) IsProblem() bool {
-	problems := []NoteKind{PageRefused, GroupWouldReopen, ChangedMeanwhile, NotSaved, Frozen, Stranded,
-		GradebookDiffers}
+	problems := []NoteKind{PageRefused, Unreadable, GroupWouldReopen, ChangedMeanwhile, NotSaved, Frozen,
+		Stranded, GradebookDiffers}
 	return slices.Contains(problems, k)
 }
 
@@ -68,7 +71,7 @@ func (b *Book) checkArrival(r *Result) {
 		}
 		s := b.students[at]
 		kind, isNoted := b.arrivalOf(s, it)
-		if !isNoted {
+		if !isNoted || s.isRefused() {
 			continue
 		}
 		label := s.label()

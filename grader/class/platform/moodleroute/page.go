@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"fmt"
 	"reflect"
 	"slices"
 
@@ -20,53 +21,16 @@ const (
 	otherPageName = "isrgrade-feedback.html"
 )
 
-// A draft holds the files for one write. The zero value leaves Moodle's files as they are.
+// A draft holds the files for one write. Without an id, it leaves Moodle's files as they are.
 type draft struct {
-	id        int64
-	name      string        // that of the page
-	listed    []moodle.File // the files that the first student had when the draft was made
-	hasOthers bool          // some of them are a colleague's
+	id   int64
+	name string // that of the page
+	// These are the files that the first student had when the draft was made, and the same divided into our own
+	// unedited pages and the rest.
+	listed        []moodle.File
+	pages, others []attachment
 
-	isThere   bool // Moodle has exactly this page already
-	isDropped bool // nothing is to be written
-}
-
-func isPageName(name string) bool { return name == pageName || name == otherPageName }
-
-// uploadPage makes the draft for a write. If Moodle refuses a file, the grade goes without the page.
-func (b *Book) uploadPage(ctx context.Context, w Write) (draft, error) {
-	d, err := b.makeDraft(ctx, w)
-	if errors.Is(err, moodle.ErrTooLarge) || errors.Is(err, moodle.ErrRefused) ||
-		errors.Is(err, moodle.ErrFileChanged) {
-		b.fail(PageRefused, w, ": "+err.Error())
-		d, err = draft{}, nil
-	}
-	d.isDropped = d.id == 0 && w.Grade == nil
-	return d, err
-}
-
-func (b *Book) makeDraft(ctx context.Context, w Write) (d draft, err error) {
-	if err := b.reread(ctx, w.students); err != nil {
-		return d, err
-	}
-	d.listed = w.students[0].feedbackFiles(w.attempt)
-	others, hasPage, err := b.downloadOthers(ctx, d.listed, w.Page.HTML)
-	if err != nil {
-		return draft{}, err
-	}
-	if d.isThere = hasPage && w.Grade == nil; d.isThere {
-		return d, nil
-	}
-	d.name, d.hasOthers = pageName, others != nil
-	if slices.ContainsFunc(others, func(other attachment) bool { return other.Name == pageName }) {
-		d.name = otherPageName
-	}
-	for _, file := range append(others, attachment{moodle.File{Name: d.name, Folder: "/"}, w.Page.HTML}) {
-		if d.id, err = b.Client.Upload(ctx, d.id, file.File, file.content); err != nil {
-			return draft{}, err
-		}
-	}
-	return d, nil
+	isThere bool // Moodle has a page that says the same
 }
 
 type attachment struct {
@@ -74,22 +38,93 @@ type attachment struct {
 	content []byte
 }
 
-// downloadOthers returns the files that are no page of ours, and reports whether one of the rest is the given page.
-func (b *Book) downloadOthers(ctx context.Context, files []moodle.File, page []byte) ([]attachment, bool, error) {
-	var others []attachment
-	hasPage := false
-	for _, file := range files {
-		content, err := b.Client.Download(ctx, file)
-		if err != nil {
-			return nil, false, err
-		}
-		if isPageName(file.Name) && pages.IsPage(content) {
-			hasPage = hasPage || bytes.Equal(content, page)
-			continue
-		}
-		others = append(others, attachment{file, content})
+func isPageName(name string) bool { return name == pageName || name == otherPageName }
+
+// pageFiles returns the files that saving the draft is meant to add, replace or remove.
+func (d draft) pageFiles() (files []moodle.File) {
+	if d.id == 0 {
+		return nil
 	}
-	return others, hasPage, nil
+	for _, page := range d.pages {
+		files = append(files, page.File)
+	}
+	return append(files, moodle.File{Name: d.name})
+}
+
+// prepare makes the draft for a write. If the page cannot be sent safely, the grade goes without it.
+func (s *sender) prepare(ctx context.Context, w Write) (draft, error) {
+	d, err := s.download(ctx, w)
+	if err == nil && w.Page != nil {
+		err = s.addPage(ctx, w, &d)
+	}
+	if !moodle.IsRefusal(err) && !errors.Is(err, moodle.ErrTooLarge) && !errors.Is(err, moodle.ErrFileChanged) {
+		return d, err
+	}
+	if w.Page != nil {
+		s.fail(PageRefused, w, ": "+err.Error())
+	}
+	return d, nil
+}
+
+// download gets the files that Moodle has. A write without a page needs them only in case of a [Surprise].
+func (b *Book) download(ctx context.Context, w Write) (draft, error) {
+	d := draft{listed: w.students[0].feedbackFiles(w.attempt)}
+	for _, file := range d.listed {
+		content, err := b.Client.Download(ctx, file)
+		switch {
+		case err != nil:
+			return d, err
+		case isPageName(file.Name) && b.IsUnedited(content):
+			d.pages = append(d.pages, attachment{file, content})
+		default:
+			d.others = append(d.others, attachment{file, content})
+		}
+	}
+	return d, nil
+}
+
+// addPage uploads the page with the colleagues' files, and sets the draft's id if that succeeds.
+func (s *sender) addPage(ctx context.Context, w Write, d *draft) (err error) {
+	for _, page := range d.pages {
+		if w.Grade == nil && bytes.Equal(pages.Body(page.content), pages.Body(w.Page.HTML)) {
+			d.name, d.isThere = page.Name, true
+			return nil
+		}
+	}
+	d.name = pageName
+	for _, other := range d.others {
+		if other.Size > s.fileLimit {
+			s.fail(PageEndangersFile, w, fmt.Sprintf(": %q", other.Name))
+			return nil
+		}
+		if other.Name == pageName {
+			d.name = otherPageName
+		}
+		if isPageName(other.Name) && pages.IsPage(other.content) {
+			s.fail(EditedPage, w, "")
+		}
+	}
+	files := append(slices.Clone(d.others), attachment{moodle.File{Name: d.name, Folder: "/"}, w.Page.HTML})
+	d.id, err = s.upload(ctx, files)
+	// No student sees a draft, so one whose upload was cut off can be made anew.
+	for try := 1; try < maxTries && moodle.IsLost(err); try++ {
+		d.id, err = s.upload(ctx, files)
+	}
+	return err
+}
+
+// upload puts files into an empty draft, and returns its id, or 0 after an error.
+func (s *sender) upload(ctx context.Context, files []attachment) (id int64, err error) {
+	select {
+	case id = <-s.emptyDrafts:
+	default:
+	}
+	for _, file := range files {
+		if id, err = s.Client.Upload(ctx, id, file.File, file.content); err != nil {
+			return 0, err
+		}
+	}
+	return id, nil
 }
 
 // hasOtherFiles reports whether a colleague may have changed the students' files since the draft was made.
@@ -110,10 +145,37 @@ func (b *Book) mayHaveUnseenFiles(s *student, attempt int) bool {
 }
 
 func (s *student) feedbackFiles(attempt int) []moodle.File {
-	for _, earlier := range s.Status.Previous {
-		if earlier.Submission.Attempt == attempt {
-			return earlier.FeedbackFiles()
+	return s.Status.Attempt(attempt).FeedbackFiles()
+}
+
+// feedbackFile returns the file of a name that is in no folder, or the zero value.
+func (s *student) feedbackFile(attempt int, name string) moodle.File {
+	for _, file := range s.feedbackFiles(attempt) {
+		if file.Name == name && file.Folder == "/" {
+			return file
 		}
 	}
-	return s.Status.Newest.FeedbackFiles()
+	return moodle.File{}
+}
+
+// hasSentPage reports whether a page was sent to a student, and is still there as far as Moodle lists the files.
+func (b *Book) hasSentPage(s *student, attempt int, page pages.Page) bool {
+	receipt := b.Log.receiptOf(s)
+	isPage := func(file moodle.File) bool {
+		return file.Name == receipt.PageName || receipt.PageName == "" && isPageName(file.Name)
+	}
+	isThere := !b.listsFiles(s, attempt) || slices.ContainsFunc(s.feedbackFiles(attempt), isPage)
+	return receipt.Page == page.Digest && isThere
+}
+
+// RevealedNames returns the students' names by the ids of their submissions, once blind marking has ended. The last run
+// may still have known them as participants.
+func (b *Book) RevealedNames() map[string]string {
+	names := map[string]string{}
+	for _, s := range b.students {
+		if b.Live.BlindMarking && b.Live.RevealIdentities && !b.Live.TeamSubmission {
+			names[s.person.ID] = s.FullName
+		}
+	}
+	return names
 }

@@ -21,13 +21,18 @@ type Result struct {
 	// Unsent says which grades and pages cannot be sent. Arrival says where Moodle's gradebook has something else than
 	// the assignment's grades, and what the students do not see yet.
 	Unsent, Arrival []Note
+	// Surprises are those that nobody has answered. While there is one, [Book.Send] writes nothing.
+	Surprises []Surprise
+
+	answered []*student
 }
 
 // HasArrived reports whether Moodle has every grade, as far as that is not the instructor's to release.
 func (r Result) HasArrived() bool {
 	isProblem := func(note Note) bool { return note.Kind.IsProblem() }
 	isOfStudent := func(d planreport.Difference) bool { return !d.IsUnmatched }
-	return !r.HasDifference(isOfStudent) && !slices.ContainsFunc(slices.Concat(r.Unsent, r.Arrival), isProblem)
+	return r.Surprises == nil && !r.HasDifference(isOfStudent) &&
+		!slices.ContainsFunc(slices.Concat(r.Unsent, r.Arrival), isProblem)
 }
 
 // Plan makes the plan for the grades as they were last read. It does no I/O. An error is a *refusal.Error.
@@ -64,6 +69,7 @@ func (b *Book) Plan(class gradeplan.ClassWork, history gradeplan.History, choice
 	b.schedule(&r)
 	r.Unsent = append(r.Unsent, b.failures...)
 	b.checkArrival(&r)
+	b.findSurprises(&r)
 	return r, nil
 }
 

@@ -1,6 +1,7 @@
 package moodleroute
 
 import (
+	"reflect"
 	"slices"
 	"strconv"
 	"strings"
@@ -35,10 +36,14 @@ func (b *Book) schedule(r *Result) {
 	for _, members := range b.units() {
 		var all Write
 		for _, at := range members {
+			if s := b.students[at]; s.isRefused() {
+				r.Unsent = addNote(r.Unsent, Unreadable, s.label()+": "+s.Refusal.Error())
+				continue
+			}
 			all.students = append(all.students, b.students[at])
 			all.Items = append(all.Items, r.Plan.Items[at])
 		}
-		b.scheduleUnit(r, all)
+		b.scheduleUnit(r, all, len(all.students) == len(members))
 	}
 	for at, w := range r.Writes {
 		r.Writes[at].bases = b.basesOf(w.students)
@@ -60,8 +65,8 @@ func (b *Book) units() (all [][]int) {
 	return all
 }
 
-func (b *Book) scheduleUnit(r *Result, unit Write) {
-	if unit.Grade = commonGrade(unit.Items); unit.Grade != nil && b.canWriteOnce(unit.students) {
+func (b *Book) scheduleUnit(r *Result, unit Write, isWhole bool) {
+	if unit.Grade = commonGrade(unit.Items); unit.Grade != nil && isWhole && b.canWriteOnce(unit.students) {
 		r.Writes = append(r.Writes, b.withPage(r, b.forNewestAttempt(unit)))
 		return
 	}
@@ -83,27 +88,34 @@ func (b *Book) scheduleUnit(r *Result, unit Write) {
 	}
 }
 
-// canWriteOnce reports whether one form may be saved for all members. Moodle then copies the first one's comment, files
-// and state of the workflow to the others, also to those whom the teacher cannot see.
+// canWriteOnce reports whether one form may be saved for all members. Moodle then copies all that the first one has in
+// it to the others, also to those whom the teacher cannot see: the comment, files, annotations, outcomes, marker and
+// state of the workflow.
 func (b *Book) canWriteOnce(members []*student) bool {
-	if b.Live.TeamSubmission && b.Live.IsPartial {
+	hasMarkers := b.Live.MarkingWorkflow && b.Live.MarkingAllocation
+	if b.Live.TeamSubmission && (b.Live.IsPartial || hasMarkers) {
 		return false
 	}
 	first := members[0]
 	differs := func(s *student) bool {
 		hasOtherState := b.Live.MarkingWorkflow && s.WorkflowState != first.WorkflowState
-		return hasOtherState || b.mayHaveUnseenFiles(s, s.Newest.Attempt) ||
-			!hasSameFeedback(s.Status.Newest, first.Status.Newest)
+		return hasOtherState || b.mayHaveUnseenFiles(s, s.Newest.Attempt) || s.Status.Newest.IsAnnotated() ||
+			!b.hasSameFeedback(s, first) || !slices.EqualFunc(s.item.Outcomes, first.item.Outcomes, isSameRating)
 	}
 	return len(members) == 1 || !slices.ContainsFunc(members, differs)
 }
 
-func hasSameFeedback(a, b moodle.Attempt) bool {
-	isSame := func(a, b moodle.File) bool {
-		isSameUpload := a.TimeModified.Equal(b.TimeModified) || isPageName(a.Name)
-		return a.Folder+a.Name == b.Folder+b.Name && a.Size == b.Size && isSameUpload
+func isSameRating(a, b moodle.GradebookItem) bool {
+	return a.Grade.IsShown && reflect.DeepEqual(a.Grade, b.Grade)
+}
+
+func (b *Book) hasSameFeedback(one, other *student) bool {
+	isSame := func(x, y moodle.File) bool {
+		isSameUpload := x.TimeModified.Equal(y.TimeModified) || b.Log.isSentPage(one, x) && b.Log.isSentPage(other, y)
+		return x.Folder+x.Name == y.Folder+y.Name && x.Size == y.Size && isSameUpload
 	}
-	return a.Comment() == b.Comment() && slices.EqualFunc(a.FeedbackFiles(), b.FeedbackFiles(), isSame)
+	x, y := one.Status.Newest, other.Status.Newest
+	return x.Comment().Text == y.Comment().Text && slices.EqualFunc(x.FeedbackFiles(), y.FeedbackFiles(), isSame)
 }
 
 // commonGrade returns the grade that is to be written, if all others get it too or have it as their score already.
@@ -152,10 +164,10 @@ func opensAttempt(a moodle.Assignment, attempt int, grade result.Points) bool {
 // to send.
 func (b *Book) pageAlone(r *Result, w Write) Write {
 	it, s := w.Items[0], w.students[0]
-	if !it.HasScore || it.IsLocked || b.Log.pageOf(s) == b.Pages[it.ID()].Digest {
+	w.attempt, _ = s.gradedAttempt(b.Live.Assignment)
+	if !it.HasScore || it.IsLocked || b.hasSentPage(s, w.attempt, b.Pages[it.ID()]) {
 		return w
 	}
-	w.attempt, _ = s.gradedAttempt(b.Live.Assignment)
 	w = b.withPage(r, w)
 	if w.Page != nil && w.attempt == s.Newest.Attempt && opensAttempt(b.Live.Assignment, w.attempt, *it.Grade.Points) {
 		r.Unsent = addNote(r.Unsent, PageWouldReopen, s.label())

@@ -100,10 +100,13 @@ func TestWhenOneFormMayBeSavedForAGroup(t *testing.T) {
 		{"they have other sizes", notes, feedback("", moodle.File{Name: "notes", Size: 1}), false},
 		{"they were uploaded apart", notes, feedback("", moodle.File{Name: "notes", TimeModified: later}), false},
 		{"our pages were", page, feedback("", moodle.File{Name: pageName, TimeModified: later}), true},
+		{"one was uploaded again", page, feedback("", moodle.File{Name: pageName, TimeModified: later.Add(1)}), false},
 	} {
-		ada, ben := new(student), new(student)
+		ada, ben := &student{UserID: 5}, &student{UserID: 6}
+		b := bookOf(moodle.Assignment{TeamSubmission: true})
+		b.Log.Receipts = map[int64]Receipt{5: {PageName: pageName}, 6: {PageName: pageName, PageTime: later}}
 		ada.Status.Newest, ben.Status.Newest = test.ada, test.ben
-		if got := bookOf(moodle.Assignment{TeamSubmission: true}).canWriteOnce([]*student{ada, ben}); got != test.want {
+		if got := b.canWriteOnce([]*student{ada, ben}); got != test.want {
 			t.Errorf("%s: got %t", test.situation, got)
 		}
 	}
@@ -130,6 +133,7 @@ func TestWhenAWriteHasArrived(t *testing.T) {
 func TestWhatElseKeepsAGroupFromSharingAForm(t *testing.T) {
 	teams := moodle.Assignment{TeamSubmission: true}
 	workflow := moodle.Assignment{TeamSubmission: true, MarkingWorkflow: true}
+	markers := moodle.Assignment{TeamSubmission: true, MarkingWorkflow: true, MarkingAllocation: true}
 	marking, review := record{workflow: "inmarking"}, record{workflow: "inreview"}
 	saved := record{workflow: "inmarking", attempts: []attempt{{withFile, ""}}}
 	for _, test := range []struct {
@@ -143,6 +147,7 @@ func TestWhatElseKeepsAGroupFromSharingAForm(t *testing.T) {
 		{"there is no workflow", teams, []record{marking, review}, false, true},
 		{"a colleague may have added a file", workflow, []record{marking, saved}, false, false},
 		{"the same for a group of one", workflow, []record{saved}, false, true},
+		{"each may have another marker", markers, []record{marking, marking}, false, false},
 		{"the teacher may not see all members", teams, []record{marking}, true, false},
 		{"there are no groups", moodle.Assignment{}, []record{marking}, true, true},
 	} {
@@ -179,7 +184,7 @@ func TestWhenAPageIsSentWithoutAGrade(t *testing.T) {
 		want                    bool
 	}{
 		{"the page has changed", "manual", "old", graded, true, false, true},
-		{"it has not", "manual", "new", graded, true, false, false},
+		{"it has not, but Moodle no longer has it", "manual", "new", graded, true, false, true},
 		{"the grade is not the score", "manual", "old", graded, false, false, false},
 		{"the grade is locked", "manual", "old", graded, true, true, false},
 		{"saving would open an attempt", "automatic", "old", graded, true, false, false},

@@ -1,9 +1,10 @@
 package pages
 
 import (
+	"bytes"
+	"cmp"
 	"path/filepath"
 	"slices"
-	"strings"
 
 	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/store/folder"
@@ -18,29 +19,46 @@ type Page struct {
 	Digest string
 }
 
-// ToSend returns the page of each submission that has a result, by id. They are those of [WriteFeedback].
-func ToSend(class Input) (map[string]Page, error) {
+// ToSend returns the page of each submission that has a result, by id. They are those of [WriteFeedback], except
+// that the students in names, by id, get those names.
+func ToSend(class Input, names map[string]string) (map[string]Page, error) {
 	w := writer{Input: class, names: pageNames(class.Run.Submissions), page: report.NewPageWriter(class.Tracks)}
-	unmeasured := w
-	unmeasured.Run.PageShow = nil // Otherwise render would read the result again.
+	fresh := w
+	fresh.Run.PageShow = nil // Otherwise render would read the result again.
 	all := map[string]Page{}
 	for _, id := range class.IDs {
 		full, err := class.Result(id)
 		if err != nil {
 			return nil, err
 		}
+		isRenamed := names[id] != "" && names[id] != full.Name
+		full.Name = cmp.Or(names[id], full.Name)
 		show, _ := feedbackShow(class.Run, id)
-		var content strings.Builder
-		if err := unmeasured.render(&content, withoutMeasurements(full.Conceal(show))); err != nil {
+		var content, renamed bytes.Buffer
+		if err := fresh.render(&content, withoutMeasurements(full.Conceal(show))); err != nil {
 			return nil, err
 		}
-		page := Page{Digest: journal.HexDigest(content.String())}
-		if page.HTML, err = w.feedbackPage(id, filepath.Join(w.Out, folder.PageFolder, w.names[id])); err != nil {
+		page := Page{Digest: journal.HexDigest(string(Body(content.Bytes())))}
+		if isRenamed {
+			err = fresh.render(&renamed, full.Conceal(show))
+			page.HTML = renamed.Bytes()
+		} else {
+			page.HTML, err = w.feedbackPage(id, filepath.Join(w.Out, folder.PageFolder, w.names[id]))
+		}
+		if err != nil {
 			return nil, err
 		}
 		all[id] = page
 	}
 	return all, nil
+}
+
+// Body returns the part of a page that a student reads. A new style alone is no reason to send a page again, which
+// would notify the student.
+func Body(page []byte) []byte {
+	_, body, _ := bytes.Cut(page, []byte("</head>"))
+	body, _, _ = bytes.Cut(body, []byte(checksumStart))
+	return body
 }
 
 // withoutMeasurements removes what may differ when the same program is graded again in the same way.

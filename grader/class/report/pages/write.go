@@ -231,7 +231,7 @@ func (w writer) render(page io.Writer, r assessment.Assessment) error {
 	options := PageOptionsOf(r)
 	options.Site, options.Source = w.Run.Site, w.Source(r.ID)
 	options.IsHeld = w.Held[r.ID]
-	return w.page(page, r.Result, options)
+	return withChecksum(page, func(page io.Writer) error { return w.page(page, r.Result, options) })
 }
 
 func writeIfChanged(out, name string, content []byte) error {
