@@ -155,7 +155,7 @@ func (l differenceList) writeNotes(notes []moodleroute.Note) {
 	for _, note := range notes {
 		l.line("%s: %d", noteTitle(note.Kind), len(note.Students))
 		shown := note.Students
-		if !note.Kind.IsProblem() && note.Kind != moodleroute.Penalized && note.Kind != moodleroute.PageEndangersFile {
+		if !note.Kind.IsProblem() && note.Kind != moodleroute.Penalized {
 			shown = []string{textfmt.FirstFew(shown, maxNamedStudents)}
 		}
 		for _, student := range shown {

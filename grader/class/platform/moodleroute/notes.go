@@ -112,3 +112,13 @@ func (s *student) gradebookText() string {
 	}
 	return "nothing"
 }
+
+// explainRefusals keeps the report from advising to send a score that cannot be written.
+func (b *Book) explainRefusals(r *Result) {
+	for i, d := range r.Differences {
+		isRefused := func(s *student) bool { return s.isRefused() && s.person.Keys[0] == d.Key }
+		if slices.ContainsFunc(b.students, isRefused) {
+			r.Differences[i].Why, r.Differences[i].Remedies = "Moodle refuses to show the student", gradeplan.Remedies{}
+		}
+	}
+}

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"errors"
-	"fmt"
 	"reflect"
 	"slices"
 
@@ -93,10 +92,6 @@ func (s *sender) addPage(ctx context.Context, w Write, d *draft) (err error) {
 	}
 	d.name = pageName
 	for _, other := range d.others {
-		if other.Size > s.fileLimit {
-			s.fail(PageEndangersFile, w, fmt.Sprintf(": %q", other.Name))
-			return nil
-		}
 		if other.Name == pageName {
 			d.name = otherPageName
 		}
@@ -131,6 +126,13 @@ func (s *sender) upload(ctx context.Context, files []attachment) (id int64, err 
 func (b *Book) hasOtherFiles(w Write, d draft) bool {
 	first := w.students[0]
 	return b.mayHaveUnseenFiles(first, w.attempt) || !reflect.DeepEqual(first.feedbackFiles(w.attempt), d.listed)
+}
+
+// mayLoseFile reports whether saving a student's files again might drop one of a colleague.
+func (b *Book) mayLoseFile(s *student, attempt int) bool {
+	return slices.ContainsFunc(s.feedbackFiles(attempt), func(file moodle.File) bool {
+		return file.Size > b.fileLimit && !b.Log.isSentPage(s, file)
+	})
 }
 
 // listsFiles reports whether Moodle lists the feedback files of an attempt. It lists none before a marking workflow has

@@ -70,6 +70,7 @@ func (b *Book) Plan(class gradeplan.ClassWork, history gradeplan.History, choice
 	r.Unsent = append(r.Unsent, b.failures...)
 	b.checkArrival(&r)
 	b.findSurprises(&r)
+	b.explainRefusals(&r)
 	return r, nil
 }
 

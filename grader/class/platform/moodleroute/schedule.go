@@ -191,6 +191,8 @@ func (b *Book) withPage(r *Result, w Write) Write {
 		reason = PageAfterReveal
 	case slices.ContainsFunc(w.students, isUnseen):
 		reason = PageAfterRelease
+	case b.mayLoseFile(w.students[0], w.attempt):
+		reason = PageEndangersFile
 	default:
 		w.Page = &page
 		return w

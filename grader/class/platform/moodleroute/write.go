@@ -119,16 +119,16 @@ func (s *sender) write(ctx context.Context, w Write, d draft) (isDone bool, err 
 	if s.hasNoEffect(before, w, d) {
 		return false, whyNotSaved(writeErr)
 	}
-	if isSurprise, err := s.stopAtSurprise(before, w, d); isSurprise {
-		return false, err
-	}
-	s.hasWritten.Store(true)
-	hasPage := d.id != 0 && s.hasPage(w, d)
-	if d.id != 0 && !hasPage {
+	isSurprise, err := s.stopAtSurprise(before, w, d)
+	if d.id != 0 && !s.hasPage(w, d) {
 		s.fail(PageRefused, w, ": Moodle has not saved it")
 		d = draft{}
 	}
-	s.count(w, hasPage)
+	s.count(w, d.id != 0)
+	if isSurprise {
+		return false, err
+	}
+	s.hasWritten.Store(true)
 	return true, s.Log.update(w.students, func(at int, receipt *Receipt) { w.recordArrival(at, d, receipt) })
 }
 
