@@ -91,10 +91,10 @@ func exampleText(e *findings.Example, effect string) string {
 	return joinLines(text, sentence, strings.Join(comparisonLines("    ", e.Difference), "\n"))
 }
 
-// failureText describes a failed case, followed by the diagnoses of the submission.
-func failureText(result result.Result, c result.CaseResult, options Options) string {
+// failureText describes a failed case, followed by found, the [diagnoses] of the submission.
+func failureText(result result.Result, c result.CaseResult, found []diagnosis, options Options) string {
 	lines := failureLines(result, c, options)
-	for _, d := range diagnoses(result) {
+	for _, d := range found {
 		lines = append(lines, fmt.Sprintf("%-9s %s", d.Kind+":", d.summary))
 		if c.Evidence != nil && d.Kind == findings.Mistake { // only a few cases have evidence
 			lines = append(lines, wording.NonEmpty(d.Advice, d.example)...)

@@ -36,8 +36,9 @@ func WriteJUnitSuite(w io.Writer, r result.Result, options SuiteOptions) error {
 	r = textfmt.MapStrings(r, textfmt.VisibleLines)
 	suite := summarySuite(r, textfmt.MapStrings(options, textfmt.VisibleLines))
 	if !wording.IsAbsent(r) {
+		found := diagnoses(r)
 		for _, c := range r.Cases {
-			suite.add(junitCase(r, c, Options{}))
+			suite.add(junitCase(r, c, found, Options{}))
 		}
 	}
 	return writeXML(w, "", suite, "  ")
@@ -107,11 +108,12 @@ type xmlFault struct {
 func stageSuites(r result.Result, options Options) []xmlSuite {
 	hasNoScore := r.Verdict == result.JudgeError
 	suites := []xmlSuite{summarySuite(r, SuiteOptions{Name: r.Program, Score: r.Score, HasNoScore: hasNoScore})}
+	found := diagnoses(r)
 	for _, stage := range r.Stages {
 		suite := xmlSuite{Name: wording.StageName(stage), Properties: points(stage.Score, stage.MaxScore, hasNoScore)}
 		for _, c := range r.Cases {
 			if c.Stage == stage.ID {
-				suite.add(junitCase(r, c, options))
+				suite.add(junitCase(r, c, found, options))
 			}
 		}
 		suites = append(suites, suite)
@@ -165,15 +167,16 @@ func gradingErrorCase(r result.Result) *xmlCase {
 	return &test
 }
 
-func junitCase(r result.Result, c result.CaseResult, options Options) xmlCase {
+func junitCase(r result.Result, c result.CaseResult, found []diagnosis, options Options) xmlCase {
 	test := xmlCase{Class: r.Program + "." + c.Stage, Name: wording.CaseName(c), Time: xmlDuration(c.WallMS)}
+	if c.Verdict == result.Accepted {
+		return test
+	}
 	fault := &xmlFault{Type: string(c.Verdict), Message: textfmt.Visible(wording.FailureTitle(c))}
-	fault.Text = failureText(r, c, options)
-	switch c.Verdict {
-	case result.Accepted:
-	case result.JudgeError:
+	fault.Text = failureText(r, c, found, options)
+	if c.Verdict == result.JudgeError {
 		test.Error = fault
-	default:
+	} else {
 		test.Failure = fault
 	}
 	return test

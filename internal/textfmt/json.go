@@ -1,7 +1,9 @@
 package textfmt
 
 import (
-	"encoding/json"
+	jsonv1 "encoding/json"
+	"encoding/json/jsontext"
+	"encoding/json/v2"
 	"fmt"
 	"unicode/utf16"
 	"unicode/utf8"
@@ -9,7 +11,12 @@ import (
 
 // JSON returns v as indented JSON without invisible characters, with prefix before every line but the first.
 func JSON(v any, prefix string) ([]byte, error) {
-	text, err := json.MarshalIndent(v, prefix, "  ")
+	return CompactJSON(v, jsontext.WithIndentPrefix(prefix), jsontext.WithIndent("  "))
+}
+
+// CompactJSON is like [JSON], but has no white space unless the options ask for it.
+func CompactJSON(v any, options ...json.Options) ([]byte, error) {
+	text, err := json.Marshal(v, jsonv1.DefaultOptionsV1(), json.JoinOptions(options...))
 	return escapeInvisible(text), err
 }
 

@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"crypto/sha256"
 	"encoding/json"
+	jsonv2 "encoding/json/v2"
 	"errors"
 	"fmt"
 	"io"
@@ -258,7 +259,7 @@ func (j *Journal) Read(where Position) (Key, assessment.Assessment, error) {
 		return Key{}, assessment.Assessment{}, fmt.Errorf("read the journal: %w", err)
 	}
 	var stored record
-	if err := json.Unmarshal(line, &stored); err != nil {
+	if err := jsonv2.Unmarshal(line, &stored); err != nil {
 		return Key{}, assessment.Assessment{}, fmt.Errorf("read the journal: %w", err)
 	}
 	return where.Key, stored.Result, nil
