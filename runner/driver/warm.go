@@ -107,6 +107,9 @@ func JavacArchive(ctx context.Context, host runner.Runner, java string, tools ru
 	if err != nil {
 		return "", err
 	}
+	if strings.ContainsRune(classes, os.PathListSeparator) { // the JVM would read the path as a list, and may not start
+		return "", errors.ErrUnsupported
+	}
 	archive := filepath.Join(classes, javacArchive)
 	_, err = os.Stat(archive)
 	return archive, err
