@@ -185,14 +185,16 @@ func (c Concern) effectOfNoGrade() string {
 
 // pointsChoice returns the choice to set points, if an entry offers it. Its text begins with lead.
 func (c Concern) pointsChoice(out, lead string) []Choice {
-	c.Entries = slices.DeleteFunc(slices.Clone(c.Entries), func(e AttentionEntry) bool { return e.Offer.Note == "" })
-	offered := c.Entries
+	offered := lists.Filter(c.Entries, func(e AttentionEntry) bool { return e.Offer.Note != "" })
 	if len(offered) == 0 {
 		return nil
 	}
 	offer := offered[0].Offer
 	ids := c.idsWhere(func(e AttentionEntry) bool { return e.Offer.Note != "" })
-	if slices.ContainsFunc(offered, func(e AttentionEntry) bool { return e.Problem != offered[0].Problem }) {
+	// Between commands for all students, one for only some would read as if the others could not get points.
+	others := c.idsWhere(func(e AttentionEntry) bool { return e.ID != "" && !e.CanDeduct && !slices.Contains(ids, e.ID) })
+	differs := func(e AttentionEntry) bool { return e.Problem != offered[0].Problem }
+	if others != nil || slices.ContainsFunc(offered, differs) {
 		offer, ids = PointsOffer{Note: byHandNote}, []string{"ID"}
 	}
 	text := lead + " give N points instead:"

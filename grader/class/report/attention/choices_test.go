@@ -56,6 +56,25 @@ func TestTheChoicesSuitTheDecisionAndTheSettings(t *testing.T) {
 	}
 }
 
+func TestPointsForOnlySomeOfTheStudentsOfAConcernHaveThePlaceholder(t *testing.T) {
+	low := AttentionEntry{ID: "ada", Score: "1", Offer: PointsOffer{Note: byHandNote}}
+	for _, row := range []struct {
+		name  string
+		other AttentionEntry
+		want  string
+	}{
+		{"only Ada is offered points", AttentionEntry{ID: "ben", Score: "9"}, "out ID --points"},
+		{"Ben is offered a deduction", AttentionEntry{ID: "ben", Score: "9", CanDeduct: true}, "out ada --points"},
+		{"both are offered points", AttentionEntry{ID: "ben", Score: "1", Offer: low.Offer}, "out ada ben --points"},
+		{"the other entry is about the class", AttentionEntry{NotDismissible: true}, "out ada --points"},
+	} {
+		concern := Concern{Entries: []AttentionEntry{low, row.other}}
+		if got := fmt.Sprint(concern.Choices("out")); !strings.Contains(got, row.want) {
+			t.Errorf("%s: got %s, want %q in it", row.name, got, row.want)
+		}
+	}
+}
+
 func TestWithoutARosterANumberedCopyIsListed(t *testing.T) {
 	copyOf := func(id string) change {
 		return func(class *Index, ada *Summary) {

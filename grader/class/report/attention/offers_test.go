@@ -121,13 +121,6 @@ func TestAScoreThatManyStudentsShareIsNamed(t *testing.T) {
 	}
 }
 
-func TestPointsAreOfferedOnlyForTheEntriesThatHaveAnOffer(t *testing.T) {
-	c := Concern{Entries: []AttentionEntry{{ID: "ada", Offer: PointsOffer{Note: "oral"}}, {ID: "ben", Problem: "late"}}}
-	if got := c.pointsChoice("out", "to"); len(got) != 1 || !strings.Contains(got[0].Command, "ada --points N") {
-		t.Errorf("got %+v", got)
-	}
-}
-
 func TestEntriesWithoutAKeyAreNotGrouped(t *testing.T) {
 	entries := []AttentionEntry{{}, {ID: "ada"}, {}, {ID: "ada"}, {ID: "ben"}}
 	if got := groupBy(entries, func(e AttentionEntry) string { return e.ID }); len(got) != 4 {
