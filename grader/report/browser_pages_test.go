@@ -24,7 +24,9 @@ func TestIntegrationBrowser(t *testing.T) {
 	started := browsertest.Start(t)
 	for name, check := range map[string]func(*testing.T, browsertest.Tab){
 		"pages are light and dark":                  pagesAreLightAndDark,
-		"a print has what is open, and the filter":  printHasWhatIsOpen,
+		"a print has the findings, and the filter":  printHasTheFindings,
+		"each printed sheet has the headings":       headingsAreOnTheSecondSheet,
+		"the search finds whom a heading lists":     searchFindsByHeading,
 		"the search finds the missing, and stays":   searchFindsTheMissingAndStays,
 		"the picture is accessible by keyboard":     pictureIsKeyboardAccessible,
 		"the table sorts by click and by key":       tableSortsByClickAndByKey,
@@ -64,12 +66,19 @@ func pagesAreLightAndDark(t *testing.T, b browsertest.Tab) {
 	b.CheckQuiet(t)
 }
 
-func printHasWhatIsOpen(t *testing.T, b browsertest.Tab) {
+func printHasTheFindings(t *testing.T, b browsertest.Tab) {
 	b.Print(t)
-	b.Open(t, studentPage(t, resultWithMistake(t, "hw-over-all-replicas", workedTrace)))
-	const unfolded = `[...document.querySelectorAll("details")].some((d) => d.lastElementChild.checkVisibility())`
-	if browsertest.Value[bool](t, b, unfolded) {
-		t.Error("closed details are printed")
+	b.Open(t, studentPage(t, wideStudent(t)))
+	const bareHeadings = `[...document.querySelectorAll("summary")].filter((heading) => heading.checkVisibility() &&
+		!heading.nextElementSibling.checkVisibility()).map((heading) => heading.textContent).join()`
+	if got := browsertest.Value[string](t, b, bareHeadings); got != "" {
+		t.Errorf("these headings are printed without their text: %s", got)
+	}
+	if !browsertest.Value[bool](t, b, `document.querySelector("details.failure p").checkVisibility()`) {
+		t.Error("the second finding is not printed")
+	}
+	if browsertest.Value[bool](t, b, `document.querySelector("table.cases").checkVisibility()`) {
+		t.Error("the closed table of all cases is printed")
 	}
 	if got := browsertest.Value[string](t, b, `getComputedStyle(document.body).color`); got != "rgb(28, 33, 39)" {
 		t.Errorf("with a dark theme, the text is printed in %s", got)

@@ -162,6 +162,12 @@ func pagesFit(t *testing.T, b browsertest.Tab) {
 			b.Capture(t, fmt.Sprintf("%s-%d", name, width))
 		}
 	}
+	for _, name := range []string{"class", "student"} { // on the smallest phones, a long id has to wrap
+		openAtWidth(t, b, pages[name], 320)
+		if got := browsertest.Value[string](t, b, tooWide); got != "" {
+			t.Errorf("%s at 320 px: these are too wide for their place:\n%s", name, got)
+		}
+	}
 	b.CheckQuiet(t)
 }
 

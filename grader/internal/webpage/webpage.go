@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"html/template"
 	"io"
+	"strings"
 
 	"isrgrade/grader/result"
 )
@@ -24,7 +25,28 @@ var style string
 func Style() string { return style }
 
 // Parts returns the templates that all pages use. The caller adds its own to them.
-func Parts() *template.Template { return template.Must(template.New("").Parse(parts)) }
+func Parts() *template.Template {
+	return template.Must(template.New("").Funcs(template.FuncMap{"splitCode": splitCode}).Parse(parts))
+}
+
+// span is a part of a sentence that is either plain text or code.
+type span struct {
+	Text   string
+	IsCode bool
+}
+
+// splitCode splits a sentence into plain text and code, which is enclosed in backticks. If the number of backticks is odd, it
+// returns the whole sentence as plain text.
+func splitCode(text string) []span {
+	if strings.Count(text, "`")%2 == 1 {
+		return []span{{Text: text}}
+	}
+	var spans []span
+	for i, part := range strings.Split(text, "`") {
+		spans = append(spans, span{part, i%2 == 1})
+	}
+	return spans
+}
 
 // Frame holds the fields that every page has.
 type Frame struct {

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/internal/wording"
 	"isrgrade/internal/lists"
 )
 
@@ -23,6 +24,9 @@ func addSearchWords(rows []rowView, class []attention.Summary, index attention.I
 		texts := append(entries[submission.ID], submission.Override)
 		for _, fault := range faultsOf(submission) {
 			texts = append(texts, fault.Title, topicTitle(fault, index.Topic))
+		}
+		for _, mistake := range submission.Mistakes { // results.csv can have more of them than the row
+			texts = append(texts, wording.MistakeID(mistake.ID, mistake.Certain))
 		}
 		// The search looks for each word on its own, so the page need not repeat any.
 		rows[i].Words = strings.Join(lists.Unique(strings.Fields(strings.Join(texts, " "))), " ")

@@ -6,7 +6,6 @@ import (
 	"embed"
 	"html/template"
 	"io"
-	"strings"
 	"sync"
 
 	"isrgrade/cases"
@@ -20,7 +19,7 @@ import (
 var pageFiles embed.FS
 
 var templates = sync.OnceValue(func() *template.Template {
-	parts := webpage.Parts().Funcs(template.FuncMap{"splitCode": splitCode, "capitalized": wording.Capitalized})
+	parts := webpage.Parts().Funcs(template.FuncMap{"capitalized": wording.Capitalized})
 	return template.Must(parts.ParseFS(pageFiles, "page/*.html"))
 })
 
@@ -62,22 +61,3 @@ func Write(w io.Writer, r result.Result, tracks *Dialects, options PageOptions) 
 
 // Tracks looks up a track by its id.
 type Tracks func(id string) (cases.Track, bool)
-
-// span is a part of a sentence that is either plain text or code.
-type span struct {
-	Text   string
-	IsCode bool
-}
-
-// splitCode splits a sentence into plain text and code, which is enclosed in backticks. If the number of backticks is odd, it
-// returns the whole sentence as plain text.
-func splitCode(text string) []span {
-	if strings.Count(text, "`")%2 == 1 {
-		return []span{{Text: text}}
-	}
-	var spans []span
-	for i, part := range strings.Split(text, "`") {
-		spans = append(spans, span{part, i%2 == 1})
-	}
-	return spans
-}

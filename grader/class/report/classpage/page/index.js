@@ -70,12 +70,23 @@ document.addEventListener("DOMContentLoaded", () => {
     return unaccented.replace(/\P{ASCII}/gu, (letter) => plainLetters[letter] ?? letter);
   }
 
+  // headingsByStudent returns the headings under which the page lists each student, by the address of their page.
+  function headingsByStudent() {
+    const all = new Map();
+    for (const link of document.querySelectorAll(".card:not(.grades) a")) {
+      const headings = [link.closest(".card").querySelector("h2"), link.closest(".cluster")?.firstElementChild];
+      all.set(link.href, [all.get(link.href), ...headings.map((heading) => heading?.textContent)].join(" "));
+    }
+    return all;
+  }
+
   // textsOf returns what the search looks at. The titles hold the student's id and the remarks on the verdict, and
   // data-words holds what the rest of the page says about the student.
-  function textsOf(row) {
+  function textsOf(row, listedUnder) {
     const cells = [...row.cells].map((cell) => fold(cell.textContent + " " + cell.title));
     const inRow = cells.join(" ");
-    return { name: cells[0], inRow, onPage: inRow + " " + fold(row.dataset.words ?? "") };
+    const elsewhere = [row.dataset.words, listedUnder.get(row.querySelector("a")?.href)].join(" ");
+    return { name: cells[0], inRow, onPage: inRow + " " + fold(elsewhere) };
   }
 
   function redraw() {
@@ -85,7 +96,8 @@ document.addEventListener("DOMContentLoaded", () => {
     view = order;
     if (wanted.length > 0) {
       parseRows(total);
-      searchTexts ??= rows.map(textsOf);
+      const listedUnder = searchTexts ? null : headingsByStudent();
+      searchTexts ??= rows.map((row) => textsOf(row, listedUnder));
       // The search for a name leaves out the page's sentences, or "Eve" would find everyone who has "never" there.
       const scope = searchTexts.some((texts) => matches(texts.name)) ? "inRow" : "onPage";
       view = (order ?? rows.map((_, index) => index)).filter((index) => matches(searchTexts[index][scope]));
@@ -125,7 +137,7 @@ document.addEventListener("DOMContentLoaded", () => {
     button.type = "button";
     button.textContent = heading.textContent;
     button.addEventListener("click", () => toggleSort(heading));
-    heading.replaceChildren(button);
+    (heading.querySelector("span") ?? heading).replaceChildren(button); // the span turns the name of a stage
     heading.setAttribute("aria-sort", "none");
   }
   document.documentElement.classList.add("js");
