@@ -12,6 +12,7 @@ import (
 	"isrgrade/grader/class/store/folder"
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/internal/intake/archive"
+	"isrgrade/grader/internal/intake/downloadname"
 	"isrgrade/internal/osfile"
 )
 
@@ -41,7 +42,7 @@ func (c Listing) Remove() {
 	}
 }
 
-// Find lists the submissions in a folder. It skips hidden files, system files, the output
+// Find lists the submissions in a folder. It skips hidden files, system files, grade sheets, the output
 // folders of runs, and the paths in except (such as a roster or a configuration). If the folder
 // holds only one subfolder with a platform's export, Find lists that. Several exports, as folders
 // or zip files, are the sections (teaching groups) of one class. Call [Listing.Remove] when the files are no longer
@@ -64,7 +65,7 @@ func Find(dir string, except []string) (Listing, error) {
 			outputs = append(outputs, path)
 			return true
 		}
-		return slices.Contains(excluded, osfile.RealParentPath(path))
+		return slices.Contains(excluded, osfile.RealParentPath(path)) || !isFolder && isSheet(path)
 	})
 	class := Listing{
 		Layout: found.Layout, Folder: found.Folder,
@@ -82,6 +83,17 @@ func Find(dir string, except []string) (Listing, error) {
 		class.Notes = slices.Insert(class.Notes, 0, "these downloads are graded as the sections of one class: "+strings.Join(found.Sections, ", "))
 	}
 	return class, err
+}
+
+// isSheet reports whether a file is a table of students, such as one that "grades fill" has written beside the
+// platform's, and not a student's upload.
+func isSheet(file string) bool {
+	isTable := slices.Contains([]string{".csv", ".tsv", ".xls", ".xlsx"}, strings.ToLower(filepath.Ext(file)))
+	if !isTable || downloadname.IsDownloadName(filepath.Base(file)) {
+		return false
+	}
+	_, err := ReadRoster(file)
+	return err == nil
 }
 
 // IsArchive reports whether a file is named like an archive.

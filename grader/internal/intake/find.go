@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 )
@@ -102,15 +101,12 @@ func listFolder(folder string, skip SkipFunc) ([]dirItem, error) {
 	return items, nil
 }
 
-// filledSheet matches the names that "grades fill" gives to the sheets that it writes beside the downloaded one.
-var filledSheet = regexp.MustCompile(`(?i)-(filled|changes)\.[ct]sv$`)
-
-// isSystemFile reports whether an item is not a submission but something that an operating system, a
-// platform or isrgrade put into the class's folder.
+// isSystemFile reports whether an item is not a submission but something that an operating system or a
+// platform put into the class's folder.
 func isSystemFile(entry os.DirEntry) bool {
 	systemNames := []string{"thumbs.db", "desktop.ini", "readme", "readme.md", "readme.txt"}
 	if entry.IsDir() {
 		systemNames = []string{"__macosx", "lost+found", "__pycache__", "$recycle.bin", "system volume information"}
 	}
-	return slices.Contains(systemNames, strings.ToLower(entry.Name())) || filledSheet.MatchString(entry.Name())
+	return slices.Contains(systemNames, strings.ToLower(entry.Name()))
 }

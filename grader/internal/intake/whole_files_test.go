@@ -36,21 +36,6 @@ func TestEveryDocumentOfGradescopesMetadataIsRead(t *testing.T) {
 	})
 }
 
-func TestAFilledSheetIsNoSubmission(t *testing.T) {
-	const ada = "Example, Ada(ada)/Submission attachment(s)/leader.c"
-	for _, files := range [][]string{
-		{ada, "grades.csv", "grades-filled.csv", "grades-changes.csv"},
-		{"ada.c", "Class-filled.CSV", "class-changes.tsv"},
-	} {
-		folder := t.TempDir()
-		makeFiles(t, folder, files)
-		found, err := Find(folder, skipNothing)
-		if err != nil || len(found.Submissions) != 1 || found.Submissions[0].ID != "ada" {
-			t.Errorf("%q: found %q (%v); want only ada", files, describeSubmissions(found.Submissions), err)
-		}
-	}
-}
-
 func TestASpaceAfterAnExtensionIsIgnored(t *testing.T) {
 	for name, content := range map[string]string{
 		"ada.py ": scores(100), "ada.py\u00a0": scores(100), "ada.py.txt  ": scores(100), "ada/leader.py ": scores(100),
