@@ -26,6 +26,18 @@ func layerOf(name string) int {
 	return slices.IndexFunc(layers, func(layer struct{ name, pattern string }) bool { return matches(layer.pattern, name) })
 }
 
+// classLayers lists the folders below grader/class in the same way.
+var classLayers = []string{"record", "store", "report", "platform", "collect", "session", classCommands}
+
+const classCommands = "batch|decide|grades|merge"
+
+// classLayerOf returns the index of a package in classLayers, or -1.
+func classLayerOf(name string) int {
+	return slices.IndexFunc(classLayers, func(folders string) bool {
+		return matches(`^grader/class/(`+folders+`)(/|$)`, name)
+	})
+}
+
 // importRules are the limits on imports that the layers do not imply. No package that matches from may import one that
 // matches to.
 var importRules = []struct{ rule, from, to string }{
@@ -38,10 +50,13 @@ var importRules = []struct{ rule, from, to string }{
 		`^(grader$|grader/(submission|class/(batch|session)|mistakesearch|internal/(diagnosis|analysis))|os/exec$|` +
 			`runner($|/(internal|toolchain|driver)))`},
 	{"a report knows no class", `^grader/report`, `^grader/class`},
-	{"storage knows no report", `^grader/class/store/(folder|journal|manifest)$`,
-		`^grader/(report|class/report/(attention|classpage|pages))`},
+	{"no command on a class imports another", `^grader/class/(` + classCommands + `)$`,
+		`^grader/class/(` + classCommands + `)$`},
+	{"storage knows no report", `^grader/class/(record|store)/`, `^grader/report`},
 	{"the plan of grades knows no file and no platform", `^grader/class/platform/(gradeplan|planreport)$`,
-		`^(grader/(class/platform/(sheetroute|gradesheet|moodle)|internal/table)|os|net/http)$`},
+		`^(grader/(class/platform/(\w+route|gradesheet|moodle|mirror)|internal/(table|intake/archive))|os|net/http)$`},
+	{"one route knows no other", `^grader/class/platform/(sheetroute|gradesheet)$`,
+		`^grader/class/platform/(moodle|mirror)`},
 	{"the diagnosis knows no report", `^grader/internal/diagnosis$`, `^grader/(report|internal/findings)`},
 	{"a result is plain data", `^grader/result$`, `^(reference|cases|runner|grader)`},
 	{"the search for mistakes sees only what a program prints", `^grader/mistakesearch$`,
@@ -59,6 +74,9 @@ func matches(pattern, name string) bool { return regexp.MustCompile(pattern).Mat
 func brokenRule(importer, imported string) string {
 	if layerOf(imported) > layerOf(importer) {
 		return "no package imports from a higher layer, here " + layers[layerOf(imported)].name
+	}
+	if layer := classLayerOf(importer); layer >= 0 && classLayerOf(imported) > layer {
+		return "no package of a class imports from a higher layer, here " + classLayers[classLayerOf(imported)]
 	}
 	const commands, rootCommand = `^cmd/isrgrade/internal/\w+cmd$`, "cmd/isrgrade/internal/rootcmd"
 	isStart := importer == "cmd/isrgrade" && imported == rootCommand
@@ -81,9 +99,6 @@ func mayBeIndirect(importer, imported string) bool {
 	if matches(`^grader`, importer) && matches(`^reference/(isr|produce|kafka|failover)$`, imported) {
 		return true // cases/limits has the limits of every handout
 	}
-	if matches(`^grader/class/platform/(gradeplan|planreport)$`, importer) && matches(`/(gradesheet|table)$`, imported) {
-		return true // Package students parses rosters.
-	}
 	// A run is described by runner.Outcome, and the readers of stack traces know the drivers' own frames.
 	return matches(`^grader/(report|mistakesearch|class/report/(attention|classpage))`, importer) &&
 		matches(`^runner($|/(internal|driver|source))`, imported)
@@ -100,6 +115,9 @@ func TestImportsKeepTheLayersAndTheRules(t *testing.T) {
 		names := strings.Fields(direct)
 		importer := strings.TrimPrefix(names[0], "isrgrade/")
 		packages = append(packages, importer)
+		if strings.HasPrefix(importer, "grader/class/") && classLayerOf(importer) < 0 {
+			t.Errorf("%s is in no layer of a class", importer)
+		}
 		for dependency := range strings.FieldsSeq(all) {
 			if name, isOurs := strings.CutPrefix(dependency, "isrgrade/"); isOurs && !mayBeIndirect(importer, name) {
 				names = append(names, name)
@@ -142,6 +160,8 @@ func TestForbiddenImportsAreRecognized(t *testing.T) {
 		"reference/isr": "cases", "internal/osfile": "runner", "runner/toolchain": "reference", "runner": "runner/toolchain",
 		"grader/report": "grader/class/report/attention", "grader/class/store/manifest": "grader/class/report/attention",
 		"grader/class/platform/gradeplan": "grader/class/platform/gradesheet", "grader/class/platform/planreport": "grader/class/platform/sheetroute",
+		"grader/class/record/students": "grader/class/platform/gradesheet", "grader/class/decide": "grader/class/batch",
+		"grader/class/session": "grader/class/grades", "grader/class/platform/sheetroute": "grader/class/platform/moodle",
 		"cases/gen": "time", "grader": "reference/isr", "grader/report/internal/html": "grader/submission", "grader/submission": "grader/class",
 		"cmd/isrgrade/internal/batchcmd": "cmd/isrgrade/internal/checkcmd", "cmd/isrgrade": "cmd/isrgrade/internal/gencmd",
 	} {

@@ -71,7 +71,7 @@ func (m *simulatedMoodle) download(who teacher) []byte {
 	for _, id := range slices.Sorted(maps.Keys(m.records)) {
 		record, status := m.records[id], "Submitted for grading -  - "
 		if record.submitted.IsZero() {
-			status = "No submission -  - "
+			status = "No submission - Assignment is overdue by: 1 day -  - "
 		}
 		if record.isReopened {
 			status = "Reopened - 1 day late -  - "

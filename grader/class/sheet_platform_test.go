@@ -59,7 +59,7 @@ type platformModel struct {
 type moodleWords struct{ none, submitted, reopened, followUp string }
 
 var platformLanguages = []moodleWords{
-	{"No submission", "Submitted for grading", "Reopened", "Graded - resubmitted"},
+	{"No submission - Assignment is overdue by: 1 day", "Submitted for grading", "Reopened", "Graded - resubmitted"},
 	{"Keine Abgabe", "Zur Bewertung abgegeben", "Erneut geöffnet", "Bewertet - Folgeabgabe empfangen"},
 	{"Sin entrega", "Enviado para calificar", "Reabierto", "Calificado - envío de seguimiento recibido"},
 }

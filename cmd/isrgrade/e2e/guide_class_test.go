@@ -53,7 +53,7 @@ var moodleDownloads = downloadFormat{
 	row: func(s *exampleStudent) string {
 		status, date := "Submitted for grading", "Sunday, 1 March 2026, "+s.submittedTime
 		if s.program == "" {
-			status, date = "No submission", "-"
+			status, date = "No submission - Assignment is overdue by: 1 day", "-"
 		} else if s.lateBy != "" {
 			status += " - " + s.lateBy + " late"
 		}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io/fs"
 
+	"isrgrade/grader/class/platform/gradesheet"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/store/folder"
 	"isrgrade/internal/inputfile"
@@ -13,7 +14,7 @@ import (
 
 // Roster is a list of students, as learning platforms export it.
 type Roster struct {
-	List   *students.Roster
+	List   *gradesheet.Roster
 	Source *folder.Roster // the file, for the copy in the output folder
 }
 
@@ -40,7 +41,7 @@ func ReadRoster(file string) (*Roster, error) {
 }
 
 func ParseRoster(file string, content []byte) (*Roster, error) {
-	list, err := students.ParseRoster(file, content)
+	list, err := gradesheet.ParseRoster(file, content)
 	if err != nil {
 		return nil, err
 	}
@@ -48,7 +49,7 @@ func ParseRoster(file string, content []byte) (*Roster, error) {
 }
 
 // Listed returns the parsed roster, or nil if r is nil.
-func (r *Roster) Listed() *students.Roster {
+func (r *Roster) Listed() *gradesheet.Roster {
 	if r == nil {
 		return nil
 	}

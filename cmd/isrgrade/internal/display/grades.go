@@ -36,6 +36,8 @@ func GradeChanges(out io.Writer, filled sheetroute.Result, book grades.Grades, c
 		fmt.Fprintf(out, "fills %s:\n", textfmt.Plural(len(added), "empty cell", "empty cells"))
 		writeCells(out, added)
 	}
+	list := sheetList(out, filled, book, command)
+	list.countOpen(filled.Plan)
 	if len(filled.Kept) > 0 {
 		fmt.Fprintf(out, "keeps %s:\n", textfmt.Plural(len(filled.Kept), "grade that differs from the result", "grades that differ from the results"))
 		for _, change := range filled.Kept {
@@ -48,11 +50,13 @@ func GradeChanges(out io.Writer, filled sheetroute.Result, book grades.Grades, c
 	} else if len(differences) > 0 {
 		fmt.Fprintf(out, "%s from the results:\n", textfmt.Plural(len(differences), "cell differs", "cells differ"))
 	}
-	list := sheetList(out, filled, book, command)
 	list.writeDifferences(differences)
 	list.writeSettled()
 	writeWithoutRow(out, withoutRow)
 	list.writeChoice(differences)
+	if filled.Doubts == nil {
+		list.writeUnknownZeros()
+	}
 	writeMoodleNotes(out, filled, book)
 	writeOpenEntries(out, book)
 }
@@ -142,7 +146,9 @@ func writeMoodleNotes(out io.Writer, filled sheetroute.Result, book grades.Grade
 		fmt.Fprintln(out, "Their cells stay empty, because each uploaded grade can cost a student an attempt.")
 	}
 	for _, d := range filled.UsedAttempts {
-		fmt.Fprintf(out, "%s has a reopened attempt. If Moodle grants attempts automatically, this grade uses it up; to avoid that, grade the earlier attempt in Moodle.\n", textfmt.Visible(d.Student))
+		const text = "warning: %s has a reopened attempt. If Moodle grants attempts automatically, this grade uses it " +
+			"up, and a late penalty in Moodle may take it for late work; to avoid both, type the grade into the gradebook.\n"
+		fmt.Fprintf(out, text, textfmt.Visible(d.Student))
 	}
 	for _, d := range filled.LateDeductions {
 		fmt.Fprintf(out, "%s is late, and has your deduction of %s. A late penalty in Moodle would come on top of that, and the worksheet does not show it.\n", textfmt.Visible(d.Student), d.LateDeduction)
@@ -179,7 +185,8 @@ func writeCaveats(out io.Writer, verified sheetroute.Result) {
 
 func writeCells(w io.Writer, changes []sheetroute.Change) {
 	for _, change := range changes {
-		fmt.Fprintf(w, "  %s: %s -> %s\n", cellLabel(change), textfmt.Visible(orEmpty(change.Old)), change.New)
+		old := textfmt.Visible(orEmpty(change.Old))
+		fmt.Fprintf(w, "  %s: %s -> %s%s\n", cellLabel(change), old, change.New, openMark(change.HasOpenEntry))
 	}
 }
 

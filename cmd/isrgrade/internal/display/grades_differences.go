@@ -8,9 +8,12 @@ import (
 	"strings"
 
 	"isrgrade/grader/class/grades"
+	"isrgrade/grader/class/platform/gradeplan"
 	"isrgrade/grader/class/platform/planreport"
 	"isrgrade/grader/class/report/attention"
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
+	"isrgrade/internal/suggest"
 	"isrgrade/internal/textfmt"
 )
 
@@ -219,5 +222,35 @@ func (l differenceList) writeChoice(differences []planreport.Difference) {
 	if toReplace != nil {
 		const sentence = "If the results are right, write the final scores"
 		l.offer(sentence, Write, "--replace", l.report.ReplaceList(toReplace))
+	}
+}
+
+// openMark returns the end of a line about a grade that is to be written.
+func openMark(hasOpenEntry bool) string {
+	if hasOpenEntry {
+		return " (needs your attention)"
+	}
+	return ""
+}
+
+// countOpen counts the lines that have an [openMark].
+func (l differenceList) countOpen(plan gradeplan.Plan) {
+	isMarked := func(it gradeplan.Item) bool { return it.Write != nil && it.HasOpenEntry }
+	count := len(lists.Filter(plan.Items, isMarked))
+	if count > 0 && l.book.Folder() != "" {
+		l.line("%s your attention; to see why, run: %s", textfmt.Plural(count, "of these grades needs", "of these grades need"),
+			suggest.Command("decide %s", l.book.Folder()))
+	}
+}
+
+// writeUnknownZeros names the fact that each withheld zero lacks, and the command that gives those zeros anyway.
+func (l differenceList) writeUnknownZeros() {
+	var keys []string
+	for _, d := range l.report.UnknownZeros {
+		l.line("No zero for %s: %s.", d.Student, d.Why)
+		keys = append(keys, d.Key)
+	}
+	if keys != nil {
+		l.offer("If you know that a zero is right, name that student", Write, "--replace", strings.Join(keys, ","))
 	}
 }

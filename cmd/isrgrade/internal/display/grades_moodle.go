@@ -26,7 +26,7 @@ func MoodleChanges(out io.Writer, r moodleroute.Result, book grades.Grades, comm
 	for _, w := range r.Writes {
 		for at, it := range w.Items {
 			if it.Write != nil {
-				changes = append(changes, describeWrite(w, at))
+				changes = append(changes, describeWrite(w, at)+openMark(it.HasOpenEntry))
 			} else if w.Grade == nil {
 				pagesAlone = append(pagesAlone, planreport.Label(it))
 			}
@@ -37,6 +37,7 @@ func MoodleChanges(out io.Writer, r moodleroute.Result, book grades.Grades, comm
 	for _, change := range changes {
 		l.line("  %s", change)
 	}
+	l.countOpen(r.Plan)
 	if pagesAlone != nil {
 		count := textfmt.Plural(len(pagesAlone), "student gets", "students get")
 		l.line("%s only a new page: %s", count, textfmt.FirstFew(pagesAlone, maxNamedStudents))
@@ -57,6 +58,7 @@ func MoodleChanges(out io.Writer, r moodleroute.Result, book grades.Grades, comm
 	l.writeDifferences(differences)
 	l.writeSettled()
 	l.writeChoice(differences)
+	l.writeUnknownZeros()
 	l.writeNotes(r.Unsent)
 }
 

@@ -1,7 +1,6 @@
 package gradeplan
 
 import (
-	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/record/uploaded"
 	"isrgrade/grader/result"
@@ -17,8 +16,9 @@ type Assignment struct {
 
 // Features are the differences between platforms that the plan must respect.
 type Features struct {
-	// ShowsWork is set if the platform tells who has handed in, so that a zero of its own needs no second look.
-	ShowsWork bool
+	// ShowsWork is set if the platform normally tells [Status.Work] and [Status.Due], and ShowsEnrollment if it tells
+	// [Status.Enrollment]. A student gets no zero while such a fact is unknown.
+	ShowsWork, ShowsEnrollment bool
 	// ShowsLockedGrades is set if the grade of a locked student is the one that counts. Otherwise it may be another.
 	ShowsLockedGrades bool
 	// HidesPenalty is set if the platform may deduct points for late work without showing that in the grade.
@@ -28,9 +28,8 @@ type Features struct {
 	// IsOwnList is set if no platform holds the grades, so that a zero must be written every time. IsRoster is set if
 	// that list does not even show the grades that were written before.
 	IsOwnList, IsRoster bool
-	// MayBeSameVersion reports whether two values of [Student.Version] can stand for the same moment. Only a platform
-	// that sets [Status.IsReopened] needs it.
-	MayBeSameVersion func(a, b string) bool
+	// Attempts is nil if the platform does not show these settings, nor the number of an attempt.
+	Attempts *AttemptRules
 }
 
 // A Student is one person who gets a grade. Each member of a group is one.
@@ -48,24 +47,6 @@ type Student struct {
 	IsStaff  bool // the person need not hand anything in
 	// IsOutdated is set if the platform is known to have had a later grade than Grade.
 	IsOutdated bool
-}
-
-// A Status is what the platform says about a student's work. The zero value says nothing.
-type Status struct {
-	HasNothing bool // the platform confirms that nothing was handed in
-	IsHandedIn bool // there is a draft or a submission, perhaps in an earlier attempt
-	IsReopened bool // an earlier attempt was handed in, and the new one is still empty
-	NeedsGrade bool // the platform shows a mark for ungraded work in place of the grade, or beside it
-	Late       late.Lateness
-	// HasChangedWork is set if the platform knows that its work is not the version that was graded.
-	HasChangedWork bool
-	// HasEarlierGrade is set if the newest attempt has no grade, and the gradebook still has that of an earlier one.
-	HasEarlierGrade bool
-
-	HasExtension  bool
-	HasOwnDueDate bool
-	// MayHandIn is set if the student may still have time, or may have work that the other fields do not show.
-	MayHandIn bool
 }
 
 // isBlank reports whether the platform shows nothing at all in place of the grade.

@@ -1,6 +1,10 @@
 package gradeplan
 
-import "isrgrade/grader/class/record/uploaded"
+import (
+	"isrgrade/grader/class/record/uploaded"
+	"isrgrade/grader/result"
+	"slices"
+)
 
 // If a platform grants attempts automatically, each grade opens a new attempt. It then shows the empty grade of that
 // attempt, while its gradebook keeps the old one. Writing the score again would cost the student another attempt.
@@ -24,7 +28,7 @@ func (it *Item) hasScoreInEarlierAttempt() bool {
 	if earlier == nil || it.IsReplaced {
 		return false
 	}
-	return it.scoreIs(uploaded.Base{*earlier}) || len(it.Results) == 0 && it.Status.IsReopened && earlier.IsZero()
+	return it.scoreIs(uploaded.Base{*earlier}) || len(it.Results) == 0 && it.Status.HidesEarlierAttempt && earlier.IsZero()
 }
 
 // keepsEarlierGrade reports whether a student without a score is left with the grade of an earlier attempt, as after a
@@ -39,10 +43,43 @@ func (it *Item) keepsEarlierGrade() bool {
 // isArrivalUnknown reports whether a grade was written into a reopened attempt, and the platform may still show that
 // attempt: with its version written in another way, or with work that was handed in since. The student must have a
 // [Item.gradeOfEarlierAttempt].
-func (p *planner) isArrivalUnknown(it *Item) bool {
+func (it *Item) isArrivalUnknown() bool {
 	earlier := it.gradeOfEarlierAttempt()
 	if earlier.Attempt == "" {
 		return false
 	}
-	return !it.Status.IsReopened || p.Features.MayBeSameVersion(earlier.Attempt, it.Version)
+	return !it.Status.HidesEarlierAttempt || uploaded.MayBeSameDate(earlier.Attempt, it.Version)
+}
+
+// mayLoseAttempt reports whether a grade would go into an empty, reopened attempt, and may do harm there. It may use
+// that attempt up, or replace a grade that somebody has given for the earlier one.
+func (p *planner) mayLoseAttempt(it *Item, grade result.Points) bool {
+	if !it.Status.IsReopened {
+		return false
+	}
+	if base := it.Known.Base; it.scoreIs(base) && base[0].Attempt != "" && base[0].Attempt == it.Version {
+		return false // The user has asked for this very grade, and it has not arrived.
+	}
+	rules := p.Features.Attempts
+	return rules == nil || it.Grade.Points != nil || rules.Opens(it.Status.Attempt, grade)
+}
+
+// holdsDraft reports whether the student's work is a draft whose grade would use up an attempt, or replace the grade
+// of submitted work.
+func (p *planner) holdsDraft(it *Item) bool {
+	if it.Status.Work != Draft || len(it.Matched) != 1 || !it.Matched[0].HasScore() {
+		return false
+	}
+	score, outOf := it.Matched[0].Score(), it.Matched[0].MaxScore
+	if it.Grade.Agrees(score, outOf) {
+		return false
+	}
+	rules := p.Features.Attempts
+	if rules == nil { // Only a reopened attempt shows that the assignment has several.
+		return slices.ContainsFunc(p.Students, func(s Student) bool { return s.Status.IsReopened })
+	}
+	base := p.recall(it.Ref).Base
+	isTakenBack := it.Grade.Points != nil && base.MayReplace(it.Grade) && !base.IsOfDraft(it.Grade)
+	grade := result.ScaleScore(score, outOf, p.Max, 0)
+	return isTakenBack || it.Status.Attempt > 0 || rules.Opens(it.Status.Attempt, grade)
 }

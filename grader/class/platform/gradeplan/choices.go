@@ -107,6 +107,6 @@ func (p *planner) acceptance(it *Item) uploaded.Acceptance {
 	for _, id := range p.conclusions.Counting(it.allIDs) {
 		a.Ungraded += p.conclusions[id].Ungraded
 	}
-	a.Status = fmt.Sprintf("locked %t, handed in %t", it.IsLocked, it.Status.IsHandedIn)
+	a.Status = fmt.Sprintf("locked %t, handed in %t", it.IsLocked, it.Status.IsHandedIn())
 	return a
 }

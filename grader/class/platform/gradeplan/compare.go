@@ -92,13 +92,13 @@ func (p *planner) classify(it *Item, agrees bool) Outcome {
 		return Excused
 	case it.Hold != nil:
 		d.Reason = Held
-	case it.hasScoreInEarlierAttempt() && p.isArrivalUnknown(it):
+	case it.hasScoreInEarlierAttempt() && it.isArrivalUnknown():
 		d.Reason = ArrivalUnknown
 		d.PlatformMayBeRight, d.CanReplace = true, true
 	case it.Obstacle.awaitsGrading():
 	case it.hasScoreInEarlierAttempt():
 		return Reopened
-	case len(it.Results) == 0 && it.Status.IsReopened:
+	case len(it.Results) == 0 && it.Status.HidesEarlierAttempt:
 		d.Reason, d.PlatformMayBeRight = EmptyAttempt, true
 	case it.keepsEarlierGrade():
 		d.Reason, d.PlatformMayBeRight = EarlierGradeCounts, true
@@ -136,6 +136,7 @@ func (p *planner) advise(it *Item) {
 	switch {
 	case rule.remedy == replaceIt && canReplace:
 		d.IsConflict, d.CanReplace = true, true
+	case it.Obstacle == EmptyAttemptIsLate: // The instructor must type the score.
 	case rule.remedy == writeIt && it.Obstacle == None:
 		d.CanWrite = true
 	default:

@@ -143,7 +143,7 @@ func TestWhenAnUploadToMoodleUsesAnAttempt(t *testing.T) {
 		given situation
 		want  bool
 	}{
-		{"a reopened attempt is filled", situation{showsWork: true, reopened: true}, true},
+		{"a reopened attempt is filled", situation{showsWork: true, reopened: true, replace: true}, true},
 		{"a reopened attempt is verified", situation{showsWork: true, reopened: true, verify: true}, false},
 		{"a first attempt is filled", situation{showsWork: true}, false},
 	} {

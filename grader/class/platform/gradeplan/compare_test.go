@@ -158,7 +158,7 @@ func TestWhatFillAndVerifyOfferForASubmission(t *testing.T) {
 			situation{ungraded: true, reopened: true, base: []string{"0"}}, "batch",
 		},
 		{"an empty attempt without a submission", situation{absent: true, reopened: true}, "accept"},
-		{"an empty attempt after a graded one", situation{reopened: true}, "fill"},
+		{"an empty attempt after a graded one", situation{reopened: true}, "accept replace"},
 		{
 			"an empty attempt after one that has the score",
 			situation{reopened: true, base: []string{"80"}}, "reopened",

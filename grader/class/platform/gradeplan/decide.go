@@ -35,6 +35,8 @@ func (p *planner) decide(it *Item) bool {
 	case p.choices.Keep && it.Grade.Points != nil:
 		it.Obstacle = Kept
 		it.Kept = due
+	case p.mayLoseAttempt(it, *due):
+		it.Obstacle = IntoEmptyAttempt
 	default:
 		it.Write = due
 	}
@@ -81,7 +83,7 @@ func (p *planner) obstacleToScore(it *Item) Reason {
 	return p.whyRefused(it, it.Scores[0])
 }
 
-// whyRefused returns why the platform would not take a grade for the student, or None.
+// whyRefused returns why the platform would not take a grade for the student as it is, or None.
 func (p *planner) whyRefused(it *Item, grade result.Points) Reason {
 	switch {
 	case p.Features.HasScale:
@@ -90,6 +92,8 @@ func (p *planner) whyRefused(it *Item, grade result.Points) Reason {
 		return Locked
 	case p.Features.EnforcesMax && grade > p.Max:
 		return AboveMaximum
+	case it.Status.IsReopened && it.Status.PenalizesEmptyAttempt:
+		return EmptyAttemptIsLate
 	}
 	return None
 }

@@ -51,10 +51,10 @@ func TestWhichGradeIsWritten(t *testing.T) {
 		},
 		{
 			"a reopened attempt has an old grade",
-			situation{reopened: true, base: []string{"80", "70"}, cell: "70"}, "80",
+			situation{reopened: true, base: []string{"80", "70"}, cell: "70"}, "",
 		},
-		{"the last attempt has 0", situation{reopened: true, base: []string{"0"}}, "80"},
-		{"the last attempt has no grade", situation{reopened: true, base: []string{"EX"}}, "80"},
+		{"the last attempt has 0", situation{reopened: true, base: []string{"0"}}, ""},
+		{"the last attempt has no grade", situation{reopened: true, base: []string{"EX"}}, ""},
 		{
 			"the score was written into the attempt that is still open",
 			situation{reopened: true, base: []string{"80"}, writtenInto: friday}, "80",

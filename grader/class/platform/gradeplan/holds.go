@@ -30,6 +30,9 @@ func (p *planner) conclude() {
 			p.sharers[id]++
 			p.lateness[id] = p.lateness[id].With(it.Status.Late)
 		}
+		if p.holdsDraft(it) {
+			it.OtherWork = append(it.OtherWork, decision.Entry{Kind: decision.KindHeldDraft})
+		}
 		it.OtherWork = it.entriesOfOtherWork()
 		entries = append(entries, it.OtherWork...)
 	}
@@ -41,6 +44,7 @@ func (p *planner) conclude() {
 		it.Results = slices.DeleteFunc(slices.Clone(it.Matched), func(graded assessment.Assessment) bool {
 			return !slices.Contains(counting, graded.ID)
 		})
+		it.HasOpenEntry = it.HasFiles() && p.conclusions[counting[0]].Questions != nil
 		if len(it.Results) == 0 {
 			it.IDs = it.allIDs
 		}
@@ -83,5 +87,5 @@ func (it *Item) entriesOfOtherWork() (entries []decision.Entry) {
 
 // isNotDownloaded is for a student without graded files. It reports whether the platform has work that they lack.
 func (it *Item) isNotDownloaded() bool {
-	return it.Status.IsHandedIn && !it.Status.IsReopened && !it.hasNoProgram
+	return it.Status.IsHandedIn() && !it.Status.HidesEarlierAttempt && !it.hasNoProgram
 }

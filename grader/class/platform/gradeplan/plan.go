@@ -5,6 +5,7 @@
 //   - Only a student with a final score gets a grade, or a zero on request if nothing was handed in.
 //   - The grade of a held student (see [attention.Hold]) stays as it is.
 //   - A grade that isrgrade did not write is replaced only on request.
+//   - A grade goes into an empty, reopened attempt only on request, unless that is known to do no harm.
 //   - A score that the platform would not take is not written.
 //   - Once the plan is carried out, each grade is the final score, or its [Item.Outcome] says otherwise.
 package gradeplan
@@ -73,6 +74,8 @@ type Work struct {
 	Scored  []assessment.Assessment // those of Results that have a final score
 	Scores  []result.Points         // their scores, converted to the platform's maximum
 	Hold    attention.Hold
+	// HasOpenEntry is set if the student has a submission, and is on the list "Needs your attention".
+	HasOpenEntry bool
 	// OtherWork has the entries about work that may have to count in place of the graded files.
 	OtherWork []decision.Entry
 	// IsWaiting is set if a submission has no current result.
@@ -106,6 +109,7 @@ type planner struct {
 	choices Choices
 	plan    Plan
 
+	recall       func(uploaded.Row) uploaded.Row // adds what the history has about a student
 	conclusions  attention.Conclusions
 	sharers      map[string]int           // the number of students who have each id
 	lateness     map[string]late.Lateness // what the platform says of each submission, by id
@@ -115,6 +119,7 @@ type planner struct {
 // Make returns the plan. Its errors are *MaximumError, *NameError and *ReplaceError.
 func Make(assignment Assignment, class ClassWork, history History, choices Choices) (Plan, error) {
 	p := &planner{Assignment: assignment, class: class, history: history, choices: choices}
+	p.recall = history.Rows.Updater()
 	for _, student := range p.Students {
 		p.plan.Items = append(p.plan.Items, Item{Student: student})
 	}
@@ -124,13 +129,12 @@ func Make(assignment Assignment, class ClassWork, history History, choices Choic
 	if err != nil {
 		return Plan{}, err
 	}
-	recall := history.Rows.Updater()
 	for at := range p.plan.Items {
 		it := &p.plan.Items[at]
 		if err := p.findScores(it); err != nil {
 			return Plan{}, err
 		}
-		it.Known = recall(it.refOfCounting())
+		it.Known = p.recall(it.refOfCounting())
 		p.applyChoices(it, accepted[at], replaced[at])
 		if it.IsOutdated && !it.IsReplaced && !choices.Verify {
 			it.Outcome = LeftOut

@@ -21,7 +21,9 @@ const (
 	OnScale
 	Locked
 	AboveMaximum
-	Kept // see [Choices.Keep]
+	EmptyAttemptIsLate // see [Status.PenalizesEmptyAttempt]
+	IntoEmptyAttempt   // only [Choices.Replace] writes there
+	Kept               // see [Choices.Keep]
 
 	// The others only explain a [Difference].
 

@@ -37,6 +37,9 @@ type situation struct {
 	reopened                                      bool // A new attempt was opened on Friday.
 	earlierGrade                                  bool // The gradebook has the grade of an earlier attempt.
 	outdated, changedWork                         bool
+	attempts                                      *gradeplan.AttemptRules
+	showsEnrollment                               bool
+	status                                        func(*gradeplan.Status) // If set, it changes what the other fields give.
 	mayHandIn, enforcesMax                        bool
 	max                                           result.Points // If set, it replaces the maximum of 100.
 
@@ -100,7 +103,8 @@ func (s situation) tryPlan() (gradeplan.Plan, error) {
 	}
 	a.Features = gradeplan.Features{
 		ShowsWork: s.showsWork, HidesPenalty: s.showsWork, IsOwnList: s.ownList, EnforcesMax: s.enforcesMax,
-		MayBeSameVersion: uploaded.MayBeSameDate, ShowsLockedGrades: s.showsLocked, IsRoster: s.roster,
+		Attempts: s.attempts, ShowsEnrollment: s.showsEnrollment,
+		ShowsLockedGrades: s.showsLocked, IsRoster: s.roster,
 	}
 	history := gradeplan.History{Rows: uploaded.Rows{s.knownRow()}, WasWritten: s.wasFilled}
 	history.HadPoints = map[string]bool{"5": s.hadPoints}
@@ -120,7 +124,7 @@ func (s situation) tryPlan() (gradeplan.Plan, error) {
 // run returns the plan in words.
 func (s situation) run(t *testing.T) planreport.Report {
 	t.Helper()
-	terms := planreport.Terms{Number: result.Points.String, Students: []planreport.Shown{{Grade: s.cell}, {}}}
+	terms := planreport.Terms{Number: result.Points.String, Grades: []string{s.cell, ""}}
 	return planreport.New(s.plan(t), terms)
 }
 
@@ -139,10 +143,22 @@ func (s situation) ann() gradeplan.Student {
 		IsLocked: s.locked, IsStaff: s.testStudent, IsOutdated: s.outdated,
 	}
 	ann.Status = gradeplan.Status{
-		HasNothing: s.showsWork && !s.handedIn, IsHandedIn: s.handedIn, MayHandIn: s.mayHandIn,
-		HasOwnDueDate: s.ownDueDate,
-		IsReopened:    s.reopened, HasEarlierGrade: s.earlierGrade,
-		NeedsGrade: s.cell == "Needs Grading", HasExtension: s.extension != "", HasChangedWork: s.changedWork,
+		IsReopened: s.reopened, HidesEarlierAttempt: s.reopened, HasEarlierGrade: s.earlierGrade,
+		NeedsGrade: s.cell == "Needs Grading", HasChangedWork: s.changedWork,
+	}
+	if s.showsWork {
+		ann.Status.Work = gradeplan.NoWork
+		ann.Status.Due.State = gradeplan.DuePassed
+	}
+	if s.handedIn {
+		ann.Status.Work = gradeplan.Submitted
+	}
+	if s.mayHandIn || s.extension != "" {
+		isOwn := s.ownDueDate || s.extension != ""
+		ann.Status.Due = gradeplan.Due{State: gradeplan.DueAhead, IsOwn: isOwn, HasExtension: s.extension != ""}
+	}
+	if s.status != nil {
+		s.status(&ann.Status)
 	}
 	if s.lateOnPlatform {
 		ann.Status.Late = late.Marked()
@@ -214,7 +230,9 @@ func (s situation) knownRow() uploaded.Row {
 	known.Submission = uploaded.SubmissionState{IsReopened: s.wasReopened, IsNewer: s.newerFiles}
 	for _, cell := range s.base {
 		points, isExternal := strings.CutPrefix(cell, "external ")
+		points, isOfDraft := strings.CutPrefix(points, "draft ")
 		grade := gradeOf(points)
+		grade.IsOfDraft = isOfDraft
 		grade.IsExternal = isExternal
 		known.Base = append(known.Base, grade)
 	}

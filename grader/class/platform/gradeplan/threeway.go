@@ -98,6 +98,10 @@ func (p *planner) nextRow(it *Item) uploaded.Row {
 	}
 	row.Grade = &grade
 	row.Base = p.nextBase(it)
+	if len(row.Base) > 0 {
+		row.Base = slices.Clone(row.Base)
+		row.Base[0].IsOfDraft = it.Status.Work == Draft && (it.Write != nil || it.Known.Base.IsOfDraft(row.Base[0]))
+	}
 	row.IsRepeated = it.isRepeated()
 	row.HasRosterZero = p.Features.IsRoster && len(it.Results) == 0 && it.Write != nil
 	if it.IsAccepted {
@@ -117,7 +121,7 @@ func (p *planner) nextBase(it *Item) uploaded.Base {
 		written.Attempt = it.Version
 		return uploaded.Base{written, *cmp.Or(earlier, &grade)}
 	}
-	if earlier != nil && base[0].Attempt != it.Version && (it.IsAccepted || !p.isArrivalUnknown(it)) {
+	if earlier != nil && base[0].Attempt != it.Version && (it.IsAccepted || !it.isArrivalUnknown()) {
 		arrived := *earlier
 		arrived.Attempt = ""
 		return uploaded.Base{arrived}

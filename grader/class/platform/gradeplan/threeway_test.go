@@ -66,7 +66,10 @@ func TestWhatFillRemembers(t *testing.T) {
 			"the old grade is accepted",
 			situation{base: []string{"80", "70"}, cell: "70", verify: true, accept: true}, "80",
 		},
-		{"a reopened attempt is filled", situation{reopened: true, base: []string{"70"}}, "80" + friday + " 70"},
+		{
+			"a reopened attempt is filled",
+			situation{reopened: true, base: []string{"70"}, replace: true}, "80" + friday + " 70",
+		},
 		{
 			"the filled attempt is still open",
 			situation{reopened: true, base: []string{"80", "70"}, writtenInto: friday, verify: true},

@@ -18,7 +18,7 @@ type Missing struct {
 	CanZero bool
 	// HasEarlyZero is set if the student has a zero despite an extension.
 	HasEarlyZero bool
-	// HasMoreTime is set if an extension or an own due date explains why there is no submission yet.
+	// HasMoreTime is set if the due date may explain why there is no submission yet.
 	HasMoreTime bool
 	// IsNotDownloaded is set if the platform has work that the class lacks. No decision settles that.
 	IsNotDownloaded bool
@@ -41,7 +41,11 @@ type NoZeroKind int
 const (
 	ZeroIsAllowed NoZeroKind = iota
 	HasGrade
-	ByStatus // see [Status]
+	HandedIn     // see [Status.Work]
+	HasTime      // see [Status.Due]
+	GroupHasTime // Author is a member who may still hand in
+	IsSuspended
+	HiddenGrade // see [Status.MayHideGrade]
 	ByHold
 	RefusedByPlatform
 	UnmatchedWork // a result that matches no student may be this one's
@@ -49,19 +53,54 @@ const (
 	GroupWork     // the student may be in a group whose other members are unknown
 	MayBePerson   // the student may be one of [ClassWork.NoProgram] or [ClassWork.Gone]
 	IsPerson      // the student is one of them, and Author's note says more
+
+	// These name a fact that the route normally has. [Choices.Replace] gives the zero without it.
+
+	UnknownWork
+	UnknownDue
+	UnknownEnrollment
 )
+
+// LacksFact reports whether only an unknown fact keeps the student from getting a zero.
+func (k NoZeroKind) LacksFact() bool { return k >= UnknownWork }
+
+// NoZero returns why the status forbids a zero on a platform with the given features.
+func (s Status) NoZero(platform Features) NoZeroKind {
+	switch {
+	case s.IsHandedIn():
+		return HandedIn
+	case s.Enrollment == Suspended:
+		return IsSuspended
+	case s.Due.State == DueAhead || s.Due.State == DueOff:
+		return HasTime
+	case s.MayHideGrade:
+		return HiddenGrade
+	case s.Work == WorkUnknown && platform.ShowsWork:
+		return UnknownWork
+	case s.Due.State == DueUnknown && (platform.ShowsWork || s.Due.HasExtension):
+		return UnknownDue
+	case s.Enrollment == EnrollmentUnknown && platform.ShowsEnrollment:
+		return UnknownEnrollment
+	}
+	return ZeroIsAllowed
+}
+
+// hasOwnTime reports whether an extension or an override may not have ended.
+func (s Status) hasOwnTime() bool { return s.Due.IsOwn && s.Due.State != DuePassed }
 
 func (p *planner) missing(it *Item) *Missing {
 	status, noZero := it.Status, p.whyNoZero(it)
-	m := &Missing{HasEarlyZero: status.HasExtension && it.Has(0), IsNotDownloaded: it.isNotDownloaded()}
-	m.HasMoreTime = it.Grade.AgreesWithNoScore() && status.HasNothing && (status.HasExtension || status.HasOwnDueDate)
+	hasExtension := status.hasOwnTime() && status.Due.HasExtension
+	m := &Missing{HasEarlyZero: hasExtension && it.Has(0), IsNotDownloaded: it.isNotDownloaded()}
+	mayHaveTime := status.hasOwnTime() || status.Due.State != DuePassed && it.noZero.Kind == ZeroIsAllowed
+	m.HasMoreTime = it.Grade.AgreesWithNoScore() && status.Work == NoWork && mayHaveTime
 	if p.wantsZero(it) {
 		m.NoZero = noZero
 	}
 	allowsZero := it.isBlank() && noZero.Kind == ZeroIsAllowed
 	m.CanZero = allowsZero && !p.wantsZero(it)
-	hasSureZero := it.Has(0) && !status.IsHandedIn && !status.HasExtension && it.noZero.Kind == ZeroIsAllowed
-	getsSureZero := allowsZero && p.wantsZero(it) && status.HasNothing
+	hasSureZero := it.Has(0) && !status.IsHandedIn() && !hasExtension && it.noZero.Kind == ZeroIsAllowed
+	getsSureZero := allowsZero && p.wantsZero(it) && status.Work == NoWork
 	m.NeedsAttention = !it.IsAccepted && !it.hasScoreInEarlierAttempt() && !hasSureZero && !getsSureZero
 	return m
 }
@@ -77,24 +116,46 @@ func (p *planner) repeatsZero(it *Item) bool {
 // HadZero reports whether a zero was written for the student that no platform has shown since.
 func (it Item) HadZero() bool { return it.Known.HasRosterZero || it.Known.Base.HasUnseenZero() }
 
+// whyNoZero returns the first reason that the user cannot overrule, or else an unknown fact.
 func (p *planner) whyNoZero(it *Item) NoZero {
-	switch status := it.Status; {
+	byStatus := NoZero{Kind: it.Status.NoZero(p.Features)}
+	switch {
 	case it.Has(0):
 		return NoZero{}
 	case !it.isBlank() && !p.hasUndonePoints(it):
 		return NoZero{Kind: HasGrade}
-	case status.IsHandedIn || status.HasExtension || status.MayHandIn:
-		return NoZero{Kind: ByStatus}
+	case byStatus.Kind != ZeroIsAllowed && !byStatus.Kind.LacksFact():
+		return byStatus
 	case it.Hold != nil:
 		return NoZero{Kind: ByHold, Submission: it.noZero.Submission}
-	case p.repeatsZero(it): // Work that may be anybody's does not take back the zeros of the whole class.
-		return it.noZero
+	}
+	if it.IsReplaced {
+		byStatus = NoZero{}
+	}
+	if p.repeatsZero(it) { // Work that may be anybody's does not take back the zeros of the whole class.
+		return cmp.Or(it.noZero, byStatus)
 	}
 	var refused NoZero
 	if reason := p.whyRefused(it, 0); reason != None {
 		refused = NoZero{Kind: RefusedByPlatform, Refusal: reason}
 	}
-	return cmp.Or(it.noZero, p.noZeroForAll, refused)
+	return cmp.Or(it.noZero, p.noZeroForAll, refused, p.whyNoZeroInGroup(it), byStatus)
+}
+
+// whyNoZeroInGroup names another member who may still hand in the work of the student's group.
+func (p *planner) whyNoZeroInGroup(it *Item) NoZero {
+	if it.Status.Group == "" {
+		return NoZero{}
+	}
+	for _, other := range p.Students {
+		if other.Status.Group != it.Status.Group || other.ShownID == it.ShownID || !other.Status.hasOwnTime() {
+			continue
+		}
+		if other.Status.Due.State != DueUnknown || !it.IsReplaced {
+			return NoZero{Kind: GroupHasTime, Author: students.Person{ID: other.ShownID, Name: other.Ref.Name}}
+		}
+	}
+	return NoZero{}
 }
 
 // Undone records whether a grade is points that the instructor had set for a student without work, and has undone.

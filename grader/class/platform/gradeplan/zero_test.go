@@ -1,6 +1,10 @@
 package gradeplan_test
 
-import "testing"
+import (
+	"isrgrade/grader/class/platform/gradeplan"
+	"testing"
+	"time"
+)
 
 func TestWhoGetsNoZero(t *testing.T) {
 	for name, given := range map[string]situation{
@@ -60,6 +64,105 @@ func TestWhatFollowsWithoutASubmission(t *testing.T) {
 		m := test.given.plan(t).Items[0].Missing
 		if got := (facts{m.NeedsAttention, m.CanZero, m.HasEarlyZero, m.HasMoreTime}); got != test.want {
 			t.Errorf("%s: got %+v, want %+v", name, got, test.want)
+		}
+	}
+}
+
+func TestWhichFactsAllowAZero(t *testing.T) {
+	for name, test := range map[string]struct {
+		change       func(*gradeplan.Status)
+		plain, named string // the grade that is written without and with --replace; "refused" if that is an error
+	}{
+		"all is known":        {func(*gradeplan.Status) {}, "0", "0"},
+		"the work is unknown": {func(s *gradeplan.Status) { s.Work = gradeplan.WorkUnknown }, "", "0"},
+		"the date is unknown": {func(s *gradeplan.Status) { s.Due.State = gradeplan.DueUnknown }, "", "0"},
+		"so is the enrolment": {func(s *gradeplan.Status) { s.Enrollment = gradeplan.EnrollmentUnknown }, "", "0"},
+		"a draft":             {func(s *gradeplan.Status) { s.Work = gradeplan.Draft }, "", "refused"},
+		"there is time":       {func(s *gradeplan.Status) { s.Due.State = gradeplan.DueAhead }, "", "refused"},
+		"the date is off":     {func(s *gradeplan.Status) { s.Due.State = gradeplan.DueOff }, "", "refused"},
+		"suspended":           {func(s *gradeplan.Status) { s.Enrollment = gradeplan.Suspended }, "", "refused"},
+		"a hidden grade":      {func(s *gradeplan.Status) { s.MayHideGrade = true }, "", "refused"},
+	} {
+		given := situation{absent: true, zeroMissing: true, showsWork: true, showsEnrollment: true}
+		given.status = func(s *gradeplan.Status) {
+			s.Enrollment = gradeplan.Enrolled
+			test.change(s)
+		}
+		isNamed := len(given.run(t).UnknownZeros) == 1
+		if got := given.written(t); got != test.plain || isNamed != (test.plain == "" && test.named == "0") {
+			t.Errorf("%s: wrote %q, and offers --replace: %t", name, got, isNamed)
+		}
+		given.replace = true
+		got := "refused"
+		if _, err := given.tryPlan(); err == nil {
+			got = given.written(t)
+		}
+		if got != test.named {
+			t.Errorf("%s: with --replace, got %q", name, got)
+		}
+	}
+}
+
+func TestASheetWithoutDueDatesAllowsAZeroUnlessItShowsAnExtension(t *testing.T) {
+	for hasExtension, want := range map[bool]string{false: "0", true: ""} {
+		given := situation{absent: true, zeroMissing: true}
+		given.status = func(s *gradeplan.Status) { s.Due.HasExtension = hasExtension }
+		if got := given.written(t); got != want {
+			t.Errorf("with an extension %t: wrote %q", hasExtension, got)
+		}
+	}
+}
+
+func TestWhenAnotherStudentsDueDateForbidsAZero(t *testing.T) {
+	own := func(state gradeplan.DueState) gradeplan.Due { return gradeplan.Due{State: state, IsOwn: true} }
+	for name, test := range map[string]struct {
+		annsGroup string
+		bo        gradeplan.Status
+		replace   bool
+		want      gradeplan.NoZeroKind
+	}{
+		"a member has more time": {
+			"Red", gradeplan.Status{Group: "Red", Due: own(gradeplan.DueAhead)}, false, gradeplan.GroupHasTime,
+		},
+		"a member may have": {
+			"Red", gradeplan.Status{Group: "Red", Due: own(gradeplan.DueUnknown)}, false, gradeplan.GroupHasTime,
+		},
+		"the instructor knows better": {
+			"Red", gradeplan.Status{Group: "Red", Due: own(gradeplan.DueUnknown)}, true, gradeplan.ZeroIsAllowed,
+		},
+		"that time has ended": {
+			"Red", gradeplan.Status{Group: "Red", Due: own(gradeplan.DuePassed)}, false, gradeplan.ZeroIsAllowed,
+		},
+		"a member of another group has": {
+			"Red", gradeplan.Status{Group: "Blue", Due: own(gradeplan.DueAhead)}, false, gradeplan.ZeroIsAllowed,
+		},
+		"there are no groups": {
+			"", gradeplan.Status{Due: own(gradeplan.DueAhead)}, false, gradeplan.ZeroIsAllowed,
+		},
+	} {
+		given := situation{absent: true, zeroMissing: true, showsWork: true, bo: &test.bo, replace: test.replace}
+		given.status = func(s *gradeplan.Status) { s.Group = test.annsGroup }
+		if got := given.plan(t).Items[0].Missing.NoZero.Kind; got != test.want {
+			t.Errorf("%s: got the reason %d, want %d", name, got, test.want)
+		}
+	}
+}
+
+func TestWhatADueDateMeansNow(t *testing.T) {
+	now := time.Unix(1_800_000_000, 0)
+	past, future := now.Add(-time.Second), now.Add(time.Second)
+	for name, test := range map[string]struct {
+		own, ofClass time.Time
+		want         gradeplan.DueState
+	}{
+		"it has passed":              {past, past, gradeplan.DuePassed},
+		"it is ahead":                {future, past, gradeplan.DueAhead},
+		"the assignment has none":    {want: gradeplan.DuePassed},
+		"an override has removed it": {ofClass: past, want: gradeplan.DueOff},
+		"an override is earlier":     {past, future, gradeplan.DuePassed},
+	} {
+		if got := gradeplan.DueAt(test.own, test.ofClass, now).State; got != test.want {
+			t.Errorf("%s: got %d, want %d", name, got, test.want)
 		}
 	}
 }

@@ -6,36 +6,46 @@ import (
 	"testing"
 )
 
-func TestWhoseDueDateIsNotKnownToHavePassed(t *testing.T) {
+func TestWhatAWorksheetShowsOfTheDueDates(t *testing.T) {
 	const (
-		none, overdue = "No submission", "No submission - Assignment is overdue by: 1 day"
-		extended      = "No submission - Extension granted until: 9 January 2027, in 2 days"
+		none, overdue = "No submission -  - ", "No submission - Assignment is overdue by: 1 day -  - "
+		extension     = " - Extension granted until: Friday, 8 January 2027, 9:00 AM"
+		extended      = "No submission" + extension
+		ended         = "No submission - Assignment is overdue by: 1 day" + extension
+		graded        = "No submission - Graded"
+		unmarked      = "No submission - Not marked -  - "
 		usual, later  = "1 January 2027, 9:00", "8 January 2027, 9:00"
 	)
 	for _, test := range []struct {
 		name string
-		rows [3][2]string
-		want string // the rows with a date of their own
+		rows [3][3]string // the status, the due date and the date of the grade
+		want string       // for each row, whether the date has passed, is ahead, or is unknown
 	}{
-		{"the usual date has passed", [3][2]string{{none, later}, {overdue, usual}, {none, usual}}, "0"},
-		{"no status says so", [3][2]string{{none, later}, {none, usual}, {none, usual}}, "0"},
-		{"only an early date has passed", [3][2]string{{overdue, usual}, {none, later}, {none, later}}, "12"},
-		{"late work", [3][2]string{{"Submitted for grading - 1 day late", later}, {none, usual}, {none, usual}}, "0"},
-		{"an extension", [3][2]string{{extended, later}, {none, usual}, {none, usual}}, "0"},
-		{"a grade", [3][2]string{{none + " - Graded", later}, {none, usual}, {none, usual}}, "0"},
+		{"the usual date has passed", [3][3]string{{none, later}, {overdue, usual}, {graded, usual}}, "app"},
+		{"no date has", [3][3]string{{none, later}, {none, usual}, {none, usual}}, "aaa"},
+		{"only an early date has passed", [3][3]string{{overdue, usual}, {none, later}, {none, later}}, "paa"},
+		{"a grade", [3][3]string{{graded, later}, {overdue, usual}, {overdue, usual}}, "?pp"},
+		{"a row has no date", [3][3]string{{overdue}, {overdue, usual}, {overdue, usual}}, "?pp"},
+		{"there may be no due date", [3][3]string{{none}, {none}, {"Submitted for grading"}}, "???"},
+		{"a marking workflow", [3][3]string{{unmarked}, {unmarked + extension}, {unmarked}}, "???"},
+		{"submissions are locked", [3][3]string{{"No submission - Locked - Overdue by: 1 day"}, {graded}, {graded}}, "ppp"},
+		{"extensions", [3][3]string{{extended}, {ended}, {overdue}}, "app"},
+		{"an extension says nothing of the class", [3][3]string{{ended}, {graded}, {graded}}, "p??"},
+		{"the date of the class is the later one", [3][3]string{{ended}, {none}, {none}}, "???"},
+		{"graded before or after the extension ended", [3][3]string{
+			{graded + extension, "", "7 January 2027, 9:00"}, {graded + extension, "", "9 January 2027, 9:00"}, {overdue},
+		}, "?pp"},
 	} {
-		text := "Identifier,Status,Due date,Grade,Maximum Grade\n"
+		text := "Identifier,Status,Due date,Grade,Maximum Grade,Last modified (grade)\n"
 		for i, row := range test.rows {
-			text += fmt.Sprintf("Participant %d,%q,%q,,100\n", i+1, row[0], row[1])
+			text += fmt.Sprintf("Participant %d,%q,%q,,100,%q\n", i+1, row[0], row[1], row[2])
 		}
 		var got strings.Builder
-		for i, student := range read(t, text).Students {
-			if student.OwnDueDate != "" {
-				fmt.Fprint(&got, i)
-			}
+		for _, student := range read(t, text).Students {
+			got.WriteByte("?a-p"[student.Status.Due.State])
 		}
 		if got.String() != test.want {
-			t.Errorf("%s: got the rows %q, want %q", test.name, &got, test.want)
+			t.Errorf("%s: got %q, want %q", test.name, &got, test.want)
 		}
 	}
 }
@@ -73,8 +83,8 @@ func TestOnlyAWorksheetsRowWithoutADueDateLeavesLatenessOpen(t *testing.T) {
 		{"a roster", "ID,Due date,Late\n1,@,yes\n2," + usual + ",\n", "", true},
 	} {
 		got := read(t, strings.Replace(test.list, "@", test.due, 1)).Students[0]
-		if got.Late.IsLate() != test.isLate || got.Late.Max == 0 {
-			t.Errorf("%s: is late by %q", test.name, got.Late)
+		if got.Status.Late.IsLate() != test.isLate || got.Status.Late.Max == 0 {
+			t.Errorf("%s: is late by %q", test.name, got.Status.Late)
 		}
 	}
 }
@@ -98,7 +108,7 @@ func TestTheStatusAndTheNamesAreToldFromSimilarColumns(t *testing.T) {
 		if test.header == "" {
 			text = strings.ReplaceAll(text, ",,", ",")
 		}
-		if got := read(t, text).Students[0]; got.Name != test.name || got.Late.String() != test.late || got.Reopened {
+		if got := read(t, text).Students[0]; got.Name != test.name || got.Status.Late.String() != test.late || got.Status.IsReopened {
 			t.Errorf("%s: got %+v", test.situation, got)
 		}
 	}

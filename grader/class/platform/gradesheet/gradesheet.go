@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/grader/class/platform/gradeplan"
 	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/internal/table"
 	"isrgrade/internal/inputfile"
@@ -36,24 +37,17 @@ type Student struct {
 	DisplayID   string   // the first of the student's ids, exactly as the table writes it
 	Keys        []string // ids, logins and email addresses
 	Name, Email string
-	Identifier  string // the cell in the column titled "Identifier"
-	IsTest      bool   // the account that Canvas adds when an instructor opens the Student View
-	// Late is about the version of the work that Gradescope's SubmissionID, or Classroom 50's link to a Commit, names.
-	Late                 late.Lateness
+	Identifier  string           // the cell in the column titled "Identifier"
+	IsTest      bool             // the account that Canvas adds when an instructor opens the Student View
+	Status      gradeplan.Status // a sheet other than Moodle's worksheet has at most the lateness
+	// Status.Late is about the version of the work that Gradescope's SubmissionID, or Classroom 50's link to a Commit, names.
 	SubmissionID, Commit string
 	// The remaining fields come from Moodle's grading worksheet.
-	Status       string
-	NoSubmission bool   // the status is a known phrase for "nothing was handed in"
-	Draft        bool   // files were uploaded and never submitted
-	HandedIn     bool   // there is a draft or a submission
-	Reopened     bool   // an earlier attempt was handed in, and the new one is still empty
-	Extension    string // the status, if it mentions an extension
 	Modified     string // the date of the submission's last change; "-" without a submission
 	FollowUp     bool   // the submission is newer than the grade
 	Locked       bool   // the grade cannot be changed
 	GradeDate    string // the date of the last change to the grade or feedback; "-" without one
 	HasGradeDate bool   // somebody has saved a grade or feedback
-	OwnDueDate   string // the student's due date or "none", if it is not that of the class and may not have passed
 
 	parsedName personName // Name, parsed
 }
@@ -144,7 +138,7 @@ func (l *List) add(row table.Row) *inputfile.Error {
 	c := l.columns
 	student := Student{Row: row, Identifier: row.Text(c.identifier)}
 	if c.late >= 0 {
-		student.Late = late.FromCell(row.Text(c.late))
+		student.Status.Late = late.FromCell(row.Text(c.late))
 		student.SubmissionID, student.Commit = row.Text(c.submissionID), row.Text(c.commit)
 	}
 	student.Name = cmp.Or(row.Text(c.name), strings.TrimSpace(row.Text(c.firstName)+" "+row.Text(c.lastName)))

@@ -125,7 +125,7 @@ func (l *List) addRows() *inputfile.Error {
 		}
 	}
 	l.findParticipants()
-	l.markOwnDueDates()
+	l.readDueDates()
 	return nil
 }
 

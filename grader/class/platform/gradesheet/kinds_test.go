@@ -5,6 +5,8 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"isrgrade/grader/class/platform/gradeplan"
+	"isrgrade/grader/class/platform/planreport"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -170,7 +172,7 @@ func TestTheNamesOfAFrenchWorksheetAreFoundByTheirPosition(t *testing.T) {
 
 func TestWhatAStatusSaysOfLatenessAndOfAZero(t *testing.T) {
 	for _, test := range []struct{ status, late, whyNoZero string }{
-		{"No submission", "", ""},
+		{"No submission", "", "does not show that the due date has passed"},
 		{"No submission - Assignment is overdue by: 1 day", "", ""},
 		{"No submission - Extension granted until: Friday, 8 January 2027, 9:00", "", "the status is"},
 		{"Submitted for grading - Graded", "", "the status is"},
@@ -183,14 +185,15 @@ func TestWhatAStatusSaysOfLatenessAndOfAZero(t *testing.T) {
 	} {
 		const header = "Identifier,Status,Grade,Maximum Grade\n"
 		l := read(t, header+"Participant 1,\""+test.status+"\",,100\nParticipant 2,Submitted for grading,,100\n")
-		why, _ := l.WhyNoZero(l.Students[0])
-		if l.Students[0].Late.String() != test.late || !strings.Contains(why, test.whyNoZero) ||
+		status := l.Students[0].Status
+		why := planreport.WhyNoZero(status, status.NoZero(gradeplan.Features{ShowsWork: true}))
+		if l.Students[0].Status.Late.String() != test.late || !strings.Contains(why, test.whyNoZero) ||
 			why != "" && test.whyNoZero == "" {
-			t.Errorf("%s: is late by %q, and gets no zero because %q", test.status, l.Students[0].Late, why)
+			t.Errorf("%s: is late by %q, and gets no zero because %q", test.status, l.Students[0].Status.Late, why)
 		}
 	}
 	for _, roster := range []string{"ID,Status\n1,active\n", "ID,Due date\n1,\n2,1 May 2027\n"} {
-		if l := read(t, roster); fmt.Sprint(l.WhyNoZero(l.Students[0])) != "" {
+		if l := read(t, roster); l.Students[0].Status.NoZero(gradeplan.Features{}) != gradeplan.ZeroIsAllowed {
 			t.Errorf("the plain roster %q forbids a zero", roster)
 		}
 	}

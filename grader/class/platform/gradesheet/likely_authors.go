@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/internal/intake/downloadname"
 	"isrgrade/grader/internal/table"
 )
@@ -58,7 +59,7 @@ func (m Matcher) Whose(s Author, submissionsOf func(int) []string) string {
 	}
 	var labels []string
 	for _, at := range authors[:min(len(authors), maxNamedAuthors)] {
-		labels = append(labels, Label(m.usualID(at), m.list.Students[at].Name))
+		labels = append(labels, students.Person{ID: m.usualID(at), Name: m.list.Students[at].Name}.Label())
 	}
 	if len(authors) > maxNamedAuthors {
 		labels = append(labels, "others")

@@ -154,11 +154,3 @@ func sameGroup(a, b string) bool {
 	}
 	return clean(a) != "" && (clean(a) == clean(b) || clean(strings.ReplaceAll(a, "amp;", "")) == clean(b))
 }
-
-// Label names a student in a message, as in "Ada Lovelace (501)". The name may be empty.
-func Label(id, name string) string {
-	if name == "" {
-		return id
-	}
-	return name + " (" + id + ")"
-}

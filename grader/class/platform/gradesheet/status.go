@@ -1,6 +1,7 @@
 package gradesheet
 
 import (
+	"isrgrade/grader/class/platform/gradeplan"
 	"slices"
 	"strings"
 	"sync"
@@ -22,6 +23,14 @@ const (
 	submitted
 	reopened
 )
+
+// work returns what the state says about the work. A reopened attempt follows one that was handed in.
+func (s state) work() gradeplan.WorkState {
+	return map[state]gradeplan.WorkState{
+		noSubmission: gradeplan.NoWork, draft: gradeplan.Draft, submitted: gradeplan.Submitted,
+		reopened: gradeplan.Submitted,
+	}[s]
+}
 
 // statusWords holds the phrases that Moodle uses for a submission's status in one language. They come from the file assign.php
 // of Moodle's language pack. A "|" separates the texts of different versions of the pack, and "" means that we do not know the
@@ -78,10 +87,15 @@ var phrases = sync.OnceValue(func() (all knownPhrases) {
 	return all
 })
 
+// statusParts splits a status. An editor may have corrected its punctuation, and old versions of Moodle put each part
+// on a line.
+func statusParts(status string) []string {
+	status = strings.NewReplacer("’", "'", "–", "-", "—", "-", "\n", statusSeparator).Replace(status)
+	return strings.Split(status+" ", statusSeparator)
+}
+
 func stateOf(status string) state {
-	status = strings.NewReplacer("’", "'", "–", "-", "—", "-").Replace(status) // an editor may have corrected the punctuation
-	first, _, _ := strings.Cut(status+" ", statusSeparator)
-	first, _, _ = strings.Cut(first, "\n") // old versions of Moodle put each part on a line
+	first := statusParts(status)[0]
 	switch known := phrases(); {
 	case slices.Contains(known.none, NormalizeTitle(first)):
 		return noSubmission

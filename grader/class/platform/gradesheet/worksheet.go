@@ -243,24 +243,26 @@ func ParseNumber(text string) (float64, bool) {
 
 // fillStudent fills in the fields of a student that come from the worksheet's columns.
 func (w Worksheet) fillStudent(student *Student) {
-	student.Status = student.Row.Text(w.statusColumn)
-	state := stateOf(student.Status)
-	student.NoSubmission, student.Draft, student.Reopened = state == noSubmission, state == draft, state == reopened
-	student.HandedIn = state == draft || state == submitted || state == reopened
-	student.Modified, student.FollowUp = student.Row.Text(w.DateColumn), isFollowUp(student.Status)
+	status := &student.Status
+	status.Text = student.Row.Text(w.statusColumn)
+	state := stateOf(status.Text)
+	status.Work = state.work()
+	status.IsReopened = state == reopened
+	status.HidesEarlierAttempt = status.IsReopened
+	student.Modified = student.Row.Text(w.DateColumn)
+	student.FollowUp = isFollowUp(status.Text)
 	student.Locked = isNo(student.Row.Text(w.editableColumn))
 	student.GradeDate = student.Row.Text(w.gradeDateColumn)
 	student.HasGradeDate = datePattern().MatchString(student.GradeDate)
 	// Moodle calls a reopened attempt late if it was reopened after the due date.
-	if student.HandedIn && !student.Reopened && !student.Late.IsLate() {
-		student.Late = latenessOf(student.Status)
+	if status.IsHandedIn() && !status.IsReopened && !status.Late.IsLate() {
+		status.Late = latenessOf(status.Text)
 	}
-	if w.foreignStatusColumn >= 0 && !student.Reopened && !student.Late.IsLate() {
-		student.Late = latenessOf(student.Row.Text(w.foreignStatusColumn))
+	if w.foreignStatusColumn >= 0 && !status.IsReopened && !status.Late.IsLate() {
+		status.Late = latenessOf(student.Row.Text(w.foreignStatusColumn))
 	}
-	if status := cmp.Or(student.Status, student.Row.Text(w.foreignStatusColumn)); extensionPattern().MatchString(status) {
-		student.Extension = status
-	}
+	status.Text = cmp.Or(status.Text, student.Row.Text(w.foreignStatusColumn))
+	status.Due.HasExtension = extensionPattern().MatchString(status.Text)
 }
 
 var (

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"isrgrade/grader/class/platform/moodle"
+	"isrgrade/grader/class/platform/planreport"
 	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/internal/intake/downloadname"
@@ -67,6 +68,8 @@ func whyNoProgram(s moodle.Student) string {
 	switch files := s.Work.Files(); {
 	case s.Refusal != nil:
 		return "the work cannot be read: " + s.Refusal.Error()
+	case !s.Work.HasWork() && s.HasSubmitted() == moodle.Yes:
+		return "has submitted, but neither files nor text"
 	case s.Work.HasWork() && len(files) == 0:
 		return students.TextAlone
 	case sizeOf(files) > moodle.MaxFileSize:
@@ -82,11 +85,17 @@ func sizeOf(files []moodle.File) (size int64) {
 	return size
 }
 
+// whyNoZero returns why the plan of grades would give a student without work no zero, or "".
 func (r reading) whyNoZero(s moodle.Student) string {
-	if due, isKnown := r.due[s.UserID]; isKnown {
-		return moodle.WhyNoZero(r.class.Assignment, due, r.now)
+	if s.Work.HasWork() { // whyNoProgram gives the reason
+		return ""
 	}
-	return "the student's due date cannot be read"
+	var own *time.Time
+	if due, isKnown := r.due[s.UserID]; isKnown {
+		own = &due
+	}
+	status := StatusOf(r.class.Assignment, s, own, r.now)
+	return planreport.WhyNoZero(status, status.NoZero(Features()))
 }
 
 func (d *description) addMissing(person students.Student, note, whyNoZero string) {

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"isrgrade/grader/class/platform/gradesheet"
 	"isrgrade/grader/class/platform/moodle"
 	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
@@ -65,6 +66,7 @@ func TestWhatIsSaidOfAStudent(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			class := &moodle.ClassState{DueDate: due, Students: []moodle.Student{{UserID: 5, Number: 9, Work: c.work}}}
+			class.Students[0].Submitted, class.Students[0].IsSuspended = moodle.No, moodle.No
 			d := reading{class, c.due, due.Add(24 * time.Hour)}.describe(Earlier{Submissions: c.earlier})
 			got := facts{isDraft: d.Gaps.Drafts != nil, noZero: d.Gaps.WithoutZero != nil}
 			if got.isMissing = d.Submissions == nil; got.isMissing {
@@ -122,7 +124,7 @@ func TestTheRosterHasEachPersonsKeys(t *testing.T) {
 	}}
 	want := [][]string{{"s501", "9", "u5", "ada@example.com"}, {"10", "u6"}, {"u7"}, {"11", "u8"}}
 	people := earlier.People(class)
-	roster, err := students.ParseRoster("roster", rosterOf(class, people))
+	roster, err := gradesheet.ParseRoster("roster", rosterOf(class, people))
 	if err != nil {
 		t.Fatal(err)
 	}

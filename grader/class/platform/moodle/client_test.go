@@ -157,25 +157,6 @@ func TestErrorsOfAnUpload(t *testing.T) {
 	}
 }
 
-func TestWhyNoZero(t *testing.T) {
-	now := time.Unix(1000, 0)
-	past, future := now.Add(-time.Hour), now.Add(time.Hour)
-	for name, c := range map[string]struct {
-		class, own time.Time
-		allowsZero bool
-	}{
-		"overdue":                   {past, past, true},
-		"has more time":             {past, future, false},
-		"is due earlier":            {future, past, true},
-		"nobody has a due date":     {time.Time{}, time.Time{}, true},
-		"own date was switched off": {past, time.Time{}, false},
-	} {
-		if why := WhyNoZero(Assignment{DueDate: c.class}, c.own, now); (why == "") != c.allowsZero {
-			t.Errorf("%s: got %q", name, why)
-		}
-	}
-}
-
 // PHP puts requests[10] before requests[2] if it arrives first, and Moodle answers in that order.
 func TestEachReplyOfABundleGoesToItsStudent(t *testing.T) {
 	user := regexp.MustCompile(`userid%22%3A(\d+)`)

@@ -127,14 +127,3 @@ func (c *Client) DueDates(ctx context.Context, a Assignment, students ...Student
 	}
 	return dates, err
 }
-
-// WhyNoZero returns why a student's own due date forbids a zero for missing work, or "".
-func WhyNoZero(a Assignment, due, now time.Time) string {
-	switch {
-	case due.After(now):
-		return "the student has time until " + due.Local().Format("2 January 2006, 15:04 MST")
-	case due.IsZero() && !a.DueDate.IsZero():
-		return "an override has switched the student's due date off"
-	}
-	return ""
-}

@@ -1,43 +1,71 @@
 package moodleroute
 
 import (
-	"cmp"
+	"strconv"
+	"strings"
 	"time"
 
+	"isrgrade/grader/class/platform/gradeplan"
+	"isrgrade/grader/class/platform/mirror"
 	"isrgrade/grader/class/platform/moodle"
+	"isrgrade/grader/class/record/uploaded"
+	"isrgrade/grader/result"
 )
 
-// findWhoMayHandIn finds out whether the students who have no work may still hand in.
-func (b *Book) findWhoMayHandIn() {
-	for _, s := range b.students {
-		switch {
-		case s.Work.HasWork():
-			s.whyNoOwnZero = ""
-		case b.Live.TeamSubmission && (b.Live.IsBlind() || s.isUnreleased(b.Live.Assignment)):
-			s.whyNoOwnZero = "until the grades are released, Moodle does not show that of a group without a submission"
-		case s.isDueKnown:
-			s.whyNoOwnZero = moodle.WhyNoZero(b.Live.Assignment, s.due, time.Now())
-		default:
-			s.whyNoOwnZero = "the student's due date cannot be read"
-			if s.dueRefusal != nil {
-				s.whyNoOwnZero += ": " + s.dueRefusal.Error()
-			}
+// This file turns what Moodle says into the facts that the plan decides by. It does no I/O.
+
+func featuresOf(a moodle.Assignment) gradeplan.Features {
+	features := mirror.Features()
+	features.HidesPenalty = a.GradePenalty != moodle.No
+	features.Attempts = new(attemptRules(a))
+	return features
+}
+
+// attemptRules takes a setting that Moodle leaves out for one under which any grade may open an attempt.
+func attemptRules(a moodle.Assignment) gradeplan.AttemptRules {
+	rules := gradeplan.AttemptRules{Max: a.MaxAttempts}
+	switch a.AttemptReopenMethod {
+	case "manual", "none":
+		rules.OpensBelow = new(result.Points(0))
+	case "untilpass":
+		pass, err := strconv.ParseFloat(strings.Replace(a.GradeToPass, ",", ".", 1), 64)
+		// A late penalty may take any grade below the mark.
+		if err == nil && (pass == 0 || a.GradePenalty == moodle.No) {
+			rules.OpensBelow = pointsOf(pass, true)
 		}
 	}
-	for _, s := range b.students {
-		s.whyNoZero = cmp.Or(s.whyNoOwnZero, b.whyNoZeroInGroup(s))
+	return rules
+}
+
+// forPlan returns the student as the plan needs to know them.
+func (s *student) forPlan(a moodle.Assignment) gradeplan.Student {
+	grade := uploaded.Grade{Max: *pointsOf(a.MaxGrade, true)}
+	_, grade.Points = s.gradedAttempt(a)
+	if s.isLocked() {
+		grade.Points = s.inGradebook()
+	}
+	version := s.Work.Version()
+	status := s.statusOf(a)
+	status.HasChangedWork = version != s.person.Graded && (s.person.Graded != "" || len(s.Work.Files()) > 0)
+	status.HasEarlierGrade = grade.Points == nil && s.Newest.Attempt > 0 && s.inGradebook() != nil
+	return gradeplan.Student{
+		Ref: uploaded.Row{Student: s.person.Student}, ShownID: s.person.Keys[0],
+		Version: version, Grade: grade, IsLocked: s.isLocked(), Status: status,
 	}
 }
 
-// whyNoZeroInGroup names a member who may still hand in the work of the student's group.
-func (b *Book) whyNoZeroInGroup(s *student) string {
-	if !b.Live.TeamSubmission || s.Work.HasWork() {
-		return ""
+func (s *student) statusOf(a moodle.Assignment) gradeplan.Status {
+	var due *time.Time
+	if s.isDueKnown {
+		due = &s.due
 	}
-	for _, other := range b.students {
-		if other.GroupID == s.GroupID && other.whyNoOwnZero != "" {
-			return other.label() + " may still hand in for the group"
-		}
+	status := mirror.StatusOf(a, s.Student, due, time.Now())
+	// Moodle's penalty takes the time at which an attempt was reopened for that of its work.
+	isInTime := s.isDueKnown && (s.due.IsZero() || !s.Newest.TimeModified.After(s.due))
+	status.PenalizesEmptyAttempt = a.GradePenalty != moodle.No && !isInTime
+	if a.TeamSubmission {
+		status.Group = strconv.FormatInt(s.GroupID, 10)
+		status.MayHideGrade = !s.Work.HasWork() && (a.IsBlind() || s.isUnreleased(a))
 	}
-	return ""
+	return status
 }

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"isrgrade/grader/class/platform/gradeplan"
-	"isrgrade/grader/class/platform/moodle"
 	"isrgrade/grader/class/platform/planreport"
 	"isrgrade/grader/class/record/refusal"
 	"isrgrade/grader/class/record/students"
@@ -37,22 +36,23 @@ func (r Result) HasArrived() bool {
 
 // Plan makes the plan for the grades as they were last read. It does no I/O. An error is a *refusal.Error.
 func (b *Book) Plan(class gradeplan.ClassWork, history gradeplan.History, choices gradeplan.Choices) (Result, error) {
-	b.findWhoMayHandIn()
 	a := b.Live.Assignment
 	assignment := gradeplan.Assignment{Max: *pointsOf(a.MaxGrade, true)}
-	assignment.Features = gradeplan.Features{
-		ShowsWork: true, ShowsLockedGrades: true, HidesPenalty: a.GradePenalty == moodle.Yes, EnforcesMax: true,
-	}
+	assignment.Features = featuresOf(a)
 	terms := planreport.Terms{
 		Place: "Moodle", Platform: "Moodle", Cell: "grade", NoStudent: "no student in Moodle matches",
 		Write: "the score is not sent yet", WriteZero: "send with --zero-missing",
-		Download: attention.RunBatch, Number: result.Points.String,
+		Download: attention.RunBatch, Number: result.Points.String, IsWebService: true,
 	}
 	authors, ids := directory{}, map[string]string{}
 	for at, s := range b.students {
 		known := s.forPlan(a)
 		assignment.Students = append(assignment.Students, known)
-		terms.Students = append(terms.Students, s.shown(known.Grade))
+		shown := ""
+		if known.Grade.Points != nil {
+			shown = known.Grade.Points.String()
+		}
+		terms.Grades = append(terms.Grades, shown)
 		authors[s.person.ID] = append(authors[s.person.ID], at)
 		ids[known.ShownID] = s.person.ID
 	}

@@ -3,8 +3,6 @@ package moodleroute
 import (
 	"reflect"
 	"slices"
-	"strconv"
-	"strings"
 
 	"isrgrade/grader/class/platform/gradeplan"
 	"isrgrade/grader/class/platform/moodle"
@@ -139,25 +137,12 @@ func commonGrade(items []gradeplan.Item) *result.Points {
 func (b *Book) forNewestAttempt(w Write) Write {
 	newest := w.students[0].Newest
 	w.attempt = newest.Attempt
-	w.OpensAttempt = opensAttempt(b.Live.Assignment, newest.Attempt, *w.Grade)
+	w.OpensAttempt = attemptRules(b.Live.Assignment).Opens(newest.Attempt, *w.Grade)
 	w.UsesEmptyAttempt = w.OpensAttempt && !newest.HasWork()
 	for _, s := range w.students {
 		w.InGradebook = append(w.InGradebook, s.inGradebook())
 	}
 	return w
-}
-
-// opensAttempt reports whether saving the form of the newest attempt may open another one.
-func opensAttempt(a moodle.Assignment, attempt int, grade result.Points) bool {
-	if a.MaxAttempts > 0 && attempt+1 >= a.MaxAttempts {
-		return false
-	}
-	if a.AttemptReopenMethod != "untilpass" {
-		return a.AttemptReopenMethod == "automatic" || a.AttemptReopenMethod == ""
-	}
-	pass, err := strconv.ParseFloat(strings.Replace(a.GradeToPass, ",", ".", 1), 64)
-	// A late penalty may take the grade below the mark.
-	return err != nil || pass > 0 && (grade < *pointsOf(pass, true) || a.GradePenalty != moodle.No)
 }
 
 // pageAlone returns the write of a changed page beside a grade that is the final score. It has no page if there is none
@@ -169,7 +154,7 @@ func (b *Book) pageAlone(r *Result, w Write) Write {
 		return w
 	}
 	w = b.withPage(r, w)
-	if w.Page != nil && w.attempt == s.Newest.Attempt && opensAttempt(b.Live.Assignment, w.attempt, *it.Grade.Points) {
+	if w.Page != nil && w.attempt == s.Newest.Attempt && attemptRules(b.Live.Assignment).Opens(w.attempt, *it.Grade.Points) {
 		r.Unsent = addNote(r.Unsent, PageWouldReopen, s.label())
 		w.Page = nil
 	}

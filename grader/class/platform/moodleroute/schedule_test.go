@@ -36,7 +36,7 @@ func TestWhenAGradeMayOpenAnAttempt(t *testing.T) {
 		if test.hasPenalty {
 			a.GradePenalty = moodle.Yes
 		}
-		if got := opensAttempt(a, 0, *points(80)); got != test.want {
+		if got := attemptRules(a).Opens(0, *points(80)); got != test.want {
 			t.Errorf("%s: got %t", test.situation, got)
 		}
 	}

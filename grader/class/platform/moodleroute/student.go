@@ -5,14 +5,9 @@ import (
 	"math"
 	"time"
 
-	"isrgrade/grader/class/platform/gradeplan"
 	"isrgrade/grader/class/platform/moodle"
-	"isrgrade/grader/class/platform/planreport"
-	"isrgrade/grader/class/record/uploaded"
 	"isrgrade/grader/result"
 )
-
-// This file turns what Moodle says about a student into the types that any platform gives. It does no I/O.
 
 // A student is a participant with the grades that were last read.
 type student struct {
@@ -27,8 +22,6 @@ type student struct {
 	due        time.Time
 	isDueKnown bool
 	dueRefusal error
-	// whyNoZero says why a due date forbids a zero, or is "". whyNoOwnZero leaves out those of the other members.
-	whyNoZero, whyNoOwnZero string
 }
 
 // setRecord takes the first of the grades that is for the newest attempt. In a group's assignment, the list of grades
@@ -90,42 +83,6 @@ func pointsOf(grade float64, isSet bool) *result.Points {
 		return nil
 	}
 	return new(result.Points(math.Round(100 * grade))) // Points counts hundredths.
-}
-
-// forPlan returns the student as the plan needs to know them.
-func (s *student) forPlan(a moodle.Assignment) gradeplan.Student {
-	grade := uploaded.Grade{Max: *pointsOf(a.MaxGrade, true)}
-	_, grade.Points = s.gradedAttempt(a)
-	if s.isLocked() {
-		grade.Points = s.inGradebook()
-	}
-	version := s.Work.Version()
-	return gradeplan.Student{
-		Ref: uploaded.Row{Student: s.person.Student}, ShownID: s.person.Keys[0],
-		Version: version, Grade: grade, IsLocked: s.isLocked(),
-		Status: gradeplan.Status{
-			HasNothing:      !s.Work.HasWork(),
-			IsHandedIn:      s.Work.HasWork(),
-			HasChangedWork:  version != s.person.Graded && (s.person.Graded != "" || len(s.Work.Files()) > 0),
-			HasEarlierGrade: grade.Points == nil && s.Newest.Attempt > 0 && s.inGradebook() != nil,
-			HasExtension:    s.Extension.After(time.Now()),
-			HasOwnDueDate:   s.whyNoZero != "",
-			MayHandIn:       s.whyNoZero != "",
-		},
-	}
-}
-
-// shown returns the words for what Moodle has of the student.
-func (s *student) shown(grade uploaded.Grade) planreport.Shown {
-	shown := planreport.Shown{NoZero: s.whyNoZero, Status: s.whyNoZero}
-	if s.Work.HasWork() {
-		shown.Status = s.Work.Status
-		shown.NoZero = "the student has handed in something"
-	}
-	if grade.Points != nil {
-		shown.Grade = grade.Points.String()
-	}
-	return shown
 }
 
 func (s *student) groupLabel() string { return cmp.Or(s.GroupName, "Default group") }

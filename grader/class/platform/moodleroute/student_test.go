@@ -277,24 +277,3 @@ func TestWhoseGradeIsLookedUpInTheGradebook(t *testing.T) {
 		}
 	}
 }
-
-func TestWhenAnotherStudentsDueDateForbidsAZero(t *testing.T) {
-	for _, test := range []struct {
-		situation, work, whyNoZero string
-		group                      int64
-		isTeam, want               bool
-	}{
-		{"a member has more time", noWork, "extension", 0, true, true},
-		{"no member has", noWork, "", 0, true, false},
-		{"a member of another group has", noWork, "extension", 7, true, false},
-		{"the group has handed in", withFile, "extension", 0, true, false},
-		{"there are no groups", noWork, "extension", 0, false, false},
-	} {
-		ada := record{attempts: []attempt{{work: test.work}}}.student(t)
-		ben := &student{GroupID: test.group, whyNoOwnZero: test.whyNoZero}
-		why := bookOf(moodle.Assignment{TeamSubmission: test.isTeam}, ada, ben).whyNoZeroInGroup(ada)
-		if (why != "") != test.want {
-			t.Errorf("%s: got %q", test.situation, why)
-		}
-	}
-}

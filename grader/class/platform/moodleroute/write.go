@@ -161,13 +161,13 @@ func whyNotSaved(answer error) error {
 // recordIntent notes that the student may have the new grade, or still the old one.
 func (w Write) recordIntent(at int, receipt *Receipt) {
 	if it := w.Items[at]; it.Write != nil {
-		receipt.Base = uploaded.Base{*it.Next.Grade, it.Grade}
+		receipt.Base = uploaded.Base{it.Next.Base[0], it.Grade}
 	}
 }
 
 func (w Write) recordArrival(at int, d draft, receipt *Receipt) {
 	if it := w.Items[at]; it.Write != nil {
-		receipt.Base = uploaded.Base{*it.Next.Grade}
+		receipt.Base = uploaded.Base{it.Next.Base[0]}
 	}
 	receipt.OnlyPageAt = time.Time{}
 	if d.id == 0 {

@@ -18,7 +18,7 @@ import (
 
 const noSubmission = "there is no submission"
 
-func (t Terms) whyDifferent(it gradeplan.Item, shown Shown) string {
+func (t Terms) whyDifferent(it gradeplan.Item, shown string) string {
 	switch d := it.Difference; {
 	case it.Outcome == gradeplan.Accepted && it.Hold != nil:
 		return "the newest submission stays ungraded"
@@ -33,14 +33,16 @@ func (t Terms) whyDifferent(it gradeplan.Item, shown Shown) string {
 	}
 }
 
-func (t Terms) explain(reason gradeplan.Reason, it gradeplan.Item, shown Shown) string {
+func (t Terms) explain(reason gradeplan.Reason, it gradeplan.Item, shown string) string {
 	switch reason {
 	case gradeplan.Held:
 		return "held: " + it.Hold.Reason()
 	case gradeplan.HasText:
 		return t.hasGrade(shown)
-	case gradeplan.OnScale, gradeplan.Locked, gradeplan.AboveMaximum:
+	case gradeplan.OnScale, gradeplan.Locked, gradeplan.AboveMaximum, gradeplan.EmptyAttemptIsLate:
 		return t.whyRefused(reason, it.Scores[0], it)
+	case gradeplan.IntoEmptyAttempt:
+		return whyNotIntoEmptyAttempt(it)
 	case gradeplan.NotWritten:
 		return t.Write
 	case gradeplan.Conflict:
@@ -84,17 +86,29 @@ func fixedSentence(reason gradeplan.Reason) string {
 
 func (t Terms) emptyTheCell() string { return "empty the " + t.Cell + " on the platform" }
 
-func (t Terms) hasGrade(shown Shown) string { return fmt.Sprintf("%s says %q", t.Place, shown.Grade) }
+func (t Terms) hasGrade(shown string) string { return fmt.Sprintf("%s says %q", t.Place, shown) }
 
 func (t Terms) whyRefused(reason gradeplan.Reason, grade result.Points, it gradeplan.Item) string {
 	because := fmt.Sprintf("the maximum is %s", it.Grade.Max)
 	switch reason {
+	case gradeplan.EmptyAttemptIsLate:
+		const text = "the attempt is reopened and empty, and %s's late penalty would take it for late work; " +
+			"type %s into the gradebook, under Grades in the course"
+		return fmt.Sprintf(text, t.Platform, grade)
 	case gradeplan.OnScale:
 		because = "the assignment is graded on a scale"
 	case gradeplan.Locked:
 		because = "the grade is locked or overridden in its gradebook"
 	}
 	return fmt.Sprintf("%s would skip %s, because %s", t.Platform, grade, because)
+}
+
+func whyNotIntoEmptyAttempt(it gradeplan.Item) string {
+	const text = "the attempt is reopened and empty, and a grade may use it up"
+	if it.Status.HidesEarlierAttempt && !it.Known.Base.HasWritten() {
+		return text + "; somebody else may have graded the earlier one, so look in the gradebook"
+	}
+	return text
 }
 
 func (t Terms) howToRemovePoints(allowsZero bool) string {
@@ -105,13 +119,13 @@ func (t Terms) howToRemovePoints(allowsZero bool) string {
 }
 
 // whyNoZero returns why the zero that was asked for is not given, or "".
-func (t Terms) whyNoZero(it gradeplan.Item, shown Shown) (why, advice string) {
+func (t Terms) whyNoZero(it gradeplan.Item, shown string) (why, advice string) {
 	reason := it.Missing.NoZero
 	switch reason.Kind {
 	case gradeplan.HasGrade:
 		return t.hasGrade(shown), ""
-	case gradeplan.ByStatus:
-		return shown.NoZero, shown.NoZeroAdvice
+	case gradeplan.GroupHasTime:
+		return reason.Author.Label() + " may still hand in for the group", ""
 	case gradeplan.ByHold:
 		return it.Hold[0].Problem, it.Hold[0].Advice
 	case gradeplan.RefusedByPlatform:
@@ -127,7 +141,55 @@ func (t Terms) whyNoZero(it gradeplan.Item, shown Shown) (why, advice string) {
 	case gradeplan.IsPerson:
 		return reason.Author.Note, ""
 	}
-	return "", ""
+	if reason.Kind == gradeplan.HandedIn && t.IsWebService {
+		return "the student has handed in something", ""
+	}
+	why = WhyNoZero(it.Status, reason.Kind)
+	if reason.Kind == gradeplan.UnknownWork && !t.IsWebService {
+		advice = "download the worksheet with Moodle's language set to English"
+	}
+	return why, advice
+}
+
+// WhyNoZero returns the sentence for a result of [gradeplan.Status.NoZero]. It is "" if that allows a zero.
+func WhyNoZero(status gradeplan.Status, kind gradeplan.NoZeroKind) string {
+	switch kind {
+	case gradeplan.HasTime, gradeplan.UnknownDue:
+		return describeDue(status)
+	case gradeplan.HandedIn:
+		return fmt.Sprintf("the status is %q", status.Text)
+	case gradeplan.UnknownWork:
+		if status.Text == "" {
+			return "there is no status that isrgrade can read"
+		}
+		return fmt.Sprintf("isrgrade does not know the status %q", status.Text)
+	case gradeplan.IsSuspended:
+		return "the student is suspended"
+	case gradeplan.UnknownEnrollment:
+		return "Moodle does not tell whether the student is suspended"
+	case gradeplan.HiddenGrade:
+		return "until the grades are released, Moodle does not show that of a group without a submission"
+	}
+	return ""
+}
+
+func describeDue(status gradeplan.Status) string {
+	switch due := status.Due; {
+	case due.State == gradeplan.DueOff:
+		return "an override has switched the student's due date off"
+	case due.State == gradeplan.DueAhead && due.Date != "":
+		return "the student has time until " + due.Date
+	case status.Text == "":
+		return "the student's due date cannot be read"
+	case due.HasExtension && due.IsOwn:
+		return fmt.Sprintf("the status is %q", status.Text)
+	case !due.IsOwn:
+		return "the worksheet does not show that the due date has passed"
+	case due.Date == "":
+		return "the row has no due date, unlike others, so the student may still have time"
+	}
+	const text = "the student has another due date (%s), and the status does not say that it has passed"
+	return fmt.Sprintf(text, status.Due.Date)
 }
 
 func whoseWork(kind string, reason gradeplan.NoZero) string {
@@ -151,7 +213,11 @@ func (t Terms) Explain(err error, example string) *inputfile.Error {
 		return inputfile.ErrorAt(0, t.unknownName(e), "give a student's id in "+t.Place+", such as "+example)
 	}
 	e := err.(*gradeplan.ReplaceError)
-	what := "--replace: " + Label(e.Item) + ": " + t.explain(e.Item.Obstacle, e.Item, t.Students[e.At])
+	what := "--replace: " + Label(e.Item) + ": " + t.explain(e.Item.Obstacle, e.Item, t.Grades[e.At])
+	if e.Item.Missing != nil && e.Item.Missing.NoZero.Kind != gradeplan.ZeroIsAllowed {
+		why, _ := t.whyNoZero(e.Item, t.Grades[e.At])
+		what += ", and no zero: " + why
+	}
 	return inputfile.ErrorAt(0, what, t.insteadOfReplacing(e))
 }
 

@@ -2,7 +2,6 @@ package planreport
 
 import (
 	"cmp"
-	"fmt"
 
 	"isrgrade/grader/class/platform/gradeplan"
 	"isrgrade/grader/class/record/decision"
@@ -28,12 +27,13 @@ func record(plan gradeplan.Plan, terms Terms) decision.Sheet {
 			continue
 		}
 		if it.Missing != nil && it.Missing.NeedsAttention {
-			sheet.Entries = append(sheet.Entries, terms.missingEntry(it, terms.Students[at]))
+			sheet.Entries = append(sheet.Entries, terms.missingEntry(it, terms.Grades[at]))
 		}
 		// The class's reports already list what holds a student, and a failure of the grader.
 		switch it.Obstacle {
-		case gradeplan.HasText, gradeplan.OnScale, gradeplan.Locked, gradeplan.AboveMaximum:
-			sheet.Entries = append(sheet.Entries, terms.unwrittenEntry(it, terms.Students[at]))
+		case gradeplan.HasText, gradeplan.OnScale, gradeplan.Locked, gradeplan.AboveMaximum,
+			gradeplan.EmptyAttemptIsLate:
+			sheet.Entries = append(sheet.Entries, terms.unwrittenEntry(it, terms.Grades[at]))
 		}
 		sheet.Entries = append(sheet.Entries, it.OtherWork...)
 	}
@@ -48,13 +48,13 @@ func statuses(plan gradeplan.Plan, terms Terms) map[string]decision.Status {
 		return all
 	}
 	var reopened []string
-	for at, it := range plan.Items {
-		shown := terms.Students[at].Lateness
+	for _, it := range plan.Items {
 		for _, graded := range it.Matched {
 			group := all[graded.ID]
-			all[graded.ID] = decision.Status{Late: group.Late.With(shown.Late), Draft: shown.Draft || group.Draft}
+			isDraft := group.Draft || it.Status.Work == gradeplan.Draft
+			all[graded.ID] = decision.Status{Late: group.Late.With(it.Status.Late), Draft: isDraft}
 		}
-		if it.Status.IsReopened {
+		if it.Status.HidesEarlierAttempt {
 			reopened = append(reopened, it.IDs...)
 		}
 	}
@@ -76,23 +76,23 @@ func matchEntry(author gradeplan.Author) decision.Entry {
 	return entry.Saying(decision.About(who, match.Advice))
 }
 
-func (t Terms) unwrittenEntry(it gradeplan.Item, shown Shown) decision.Entry {
+func (t Terms) unwrittenEntry(it gradeplan.Item, shown string) decision.Entry {
 	who := person(it)
 	who.Note = t.explain(it.Obstacle, it, shown)
 	entry := decision.Entry{Kind: decision.KindUnfilled, ID: it.Results[0].ID, Detail: who.Label()}
 	return entry.Saying(decision.About(who, ""))
 }
 
-func (t Terms) missingEntry(it gradeplan.Item, shown Shown) decision.Entry {
+func (t Terms) missingEntry(it gradeplan.Item, shown string) decision.Entry {
 	who, missing := person(it), it.Missing
 	why, advice := t.whyNoZero(it, shown)
 	switch {
 	case why != "":
 		who.Note = "no zero: " + why
 	case missing.HasEarlyZero:
-		who.Note = fmt.Sprintf("the grade is 0, but the status is %q", shown.Status)
-	case it.Status.IsHandedIn:
-		who.Note = fmt.Sprintf("the status is %q", shown.Status)
+		who.Note = "the grade is 0, but " + describeDue(it.Status)
+	case it.Status.IsHandedIn():
+		who.Note = WhyNoZero(it.Status, gradeplan.HandedIn)
 	}
 	entry := decision.Entry{Kind: decision.KindNoSubmission, ID: it.IDs[0], CanZero: missing.CanZero}
 	entry.DependsOn = missing.NoZero.Submission

@@ -27,18 +27,10 @@ type Terms struct {
 	// NoStudent says that a submission matches nobody.
 	NoStudent string
 	Number    func(result.Points) string
-	// HasStatus is set if [Shown.Lateness] says something, so that work without a mark is on time and submitted.
-	HasStatus bool
-	Students  []Shown // in the order of the plan's items
-}
-
-// Shown is what the platform shows for a student, as text.
-type Shown struct {
-	Grade  string // "" for none
-	Status string // that of the work, or else of an extension
-	// NoZero says why the status forbids a zero, and NoZeroAdvice what to do about that.
-	NoZero, NoZeroAdvice string
-	Lateness             decision.Status
+	// HasStatus is set if the statuses are to be stored, so that work without a mark is on time and submitted.
+	HasStatus    bool
+	IsWebService bool     // otherwise the place is a sheet
+	Grades       []string // each grade as the platform shows it, or ""; in the order of the plan's items
 }
 
 // A Report describes a plan.
@@ -48,6 +40,8 @@ type Report struct {
 	// Differences lists every student whose grade is not the final score after the plan, and each submission without a
 	// student. Accepted, Excused and Reopened list those with that [gradeplan.Outcome].
 	Differences, Accepted, Excused, Reopened []Difference
+	// UnknownZeros lists the students whose zero lacks only a fact, which is their Why.
+	UnknownZeros []Difference
 	// UsedAttempts lists the students whose score is written into a reopened attempt.
 	UsedAttempts []Difference
 	// LateDeductions lists the students with a [gradeplan.Item.PenaltyWarning], which is their LateDeduction here.
@@ -87,7 +81,7 @@ func New(plan gradeplan.Plan, terms Terms) Report {
 	}
 	for at, it := range plan.Items {
 		if it.Outcome != gradeplan.LeftOut {
-			r.add(it, terms.difference(it, terms.Students[at]))
+			r.add(it, terms.difference(it, terms.Grades[at]))
 		}
 	}
 	var unmatched []string
@@ -116,8 +110,12 @@ func (r *Report) add(it gradeplan.Item, d Difference) {
 	if it.HasScore && it.Outcome != gradeplan.Differs {
 		r.Same++
 	}
-	if it.Write != nil && it.Status.IsReopened {
+	if it.Write != nil && it.Status.HidesEarlierAttempt {
 		r.UsedAttempts = append(r.UsedAttempts, d)
+	}
+	if it.Missing != nil && it.Missing.NoZero.Kind.LacksFact() && !it.IsAccepted {
+		unknown := Difference{Student: d.Student, Key: d.Key, Why: WhyNoZero(it.Status, it.Missing.NoZero.Kind)}
+		r.UnknownZeros = append(r.UnknownZeros, unknown)
 	}
 	if it.PenaltyWarning > 0 {
 		d.LateDeduction = it.PenaltyWarning
@@ -133,9 +131,9 @@ func (t Terms) unmatched(author gradeplan.Author) Difference {
 	}
 }
 
-func (t Terms) difference(it gradeplan.Item, shown Shown) Difference {
+func (t Terms) difference(it gradeplan.Item, shown string) Difference {
 	d := Difference{
-		Student: Label(it), Grade: shown.Grade, Score: t.numbers(it.Scores), Why: t.whyDifferent(it, shown),
+		Student: Label(it), Grade: shown, Score: t.numbers(it.Scores), Why: t.whyDifferent(it, shown),
 		ID: it.ID(), Key: it.Key(), IsLocked: it.IsLocked, Remedies: it.Difference.Remedies,
 	}
 	if it.Write != nil {

@@ -1,12 +1,9 @@
 package sheetroute
 
 import (
-	"cmp"
-
 	"isrgrade/grader/class/platform/gradeplan"
 	"isrgrade/grader/class/platform/gradesheet"
 	"isrgrade/grader/class/platform/planreport"
-	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/uploaded"
 	"isrgrade/grader/result"
@@ -65,13 +62,12 @@ func (c *column) readAssignment(class gradeplan.ClassWork, known uploaded.Rows) 
 	worksheet := c.list.Worksheet // A column's index is -1 if it is absent.
 	a := gradeplan.Assignment{Max: c.max.points, Directory: directory}
 	a.Features = gradeplan.Features{
-		ShowsWork:        c.platform == moodle,
-		HidesPenalty:     c.platform == moodle,
-		HasScale:         c.isWorksheetGrade() && worksheet.ScaleColumn >= 0,
-		EnforcesMax:      c.isWorksheetGrade() && worksheet.MaximumColumn >= 0 && c.max.points > 0,
-		IsOwnList:        c.isOwnList(),
-		IsRoster:         c.isRoster,
-		MayBeSameVersion: uploaded.MayBeSameDate,
+		ShowsWork:    c.list.IsWorksheet(),
+		HidesPenalty: c.platform == moodle,
+		HasScale:     c.isWorksheetGrade() && worksheet.ScaleColumn >= 0,
+		EnforcesMax:  c.isWorksheetGrade() && worksheet.MaximumColumn >= 0 && c.max.points > 0,
+		IsOwnList:    c.isOwnList(),
+		IsRoster:     c.isRoster,
 	}
 	for at, student := range c.list.Students {
 		a.Students = append(a.Students, gradeplan.Student{
@@ -84,25 +80,14 @@ func (c *column) readAssignment(class gradeplan.ClassWork, known uploaded.Rows) 
 }
 
 func (c *column) statusOf(student gradesheet.Student) gradeplan.Status {
-	whyNoZero, _ := c.list.WhyNoZero(student)
-	return gradeplan.Status{
-		HasNothing:    student.NoSubmission,
-		IsHandedIn:    student.HandedIn,
-		IsReopened:    student.Reopened,
-		NeedsGrade:    needsGrading.MatchString(student.Row.Text(c.at)),
-		Late:          c.lateness(student),
-		HasExtension:  student.Extension != "",
-		HasOwnDueDate: student.OwnDueDate != "",
-		MayHandIn:     whyNoZero != "",
+	status := student.Status
+	status.NeedsGrade = needsGrading.MatchString(student.Row.Text(c.at))
+	if c.list.ParticipantPrefix() == "" { // Only Moodle's worksheet is known to be about the newest work.
+		status.Late = late.Lateness{}
+	} else if groups := c.list.GroupCells(student); len(groups) == 1 {
+		status.Group = groups[0]
 	}
-}
-
-// lateness returns how late Moodle's worksheet calls a student's work. Other sheets tell nothing.
-func (c *column) lateness(student gradesheet.Student) late.Lateness {
-	if c.list.ParticipantPrefix() == "" {
-		return late.Lateness{}
-	}
-	return student.Late
+	return status
 }
 
 // terms returns the words in which a plan for the column is described.
@@ -113,14 +98,12 @@ func (c *column) terms() planreport.Terms {
 		Download: uploaded.DownloadAgain, Number: c.formatPoints, HasStatus: c.list.Worksheet.HasStatus(),
 	}
 	for _, student := range c.list.Students {
-		shown := planreport.Shown{Status: cmp.Or(student.Status, student.Extension)}
-		if cell := student.Row.Text(c.at); !isBlank(cell) {
-			shown.Grade = cell
+		cell := student.Row.Text(c.at)
+		if isBlank(cell) {
+			cell = ""
 		}
-		shown.NoZero, shown.NoZeroAdvice = c.list.WhyNoZero(student)
-		shown.Lateness = decision.Status{Late: c.lateness(student), Draft: student.Draft}
-		t.HasStatus = t.HasStatus || shown.Lateness.Late.IsLate()
-		t.Students = append(t.Students, shown)
+		t.Grades = append(t.Grades, cell)
+		t.HasStatus = t.HasStatus || c.statusOf(student).Late.IsLate()
 	}
 	return t
 }

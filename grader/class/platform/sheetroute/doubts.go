@@ -39,6 +39,7 @@ func (c *column) raiseDoubts(r *Result, choices gradeplan.Choices) {
 	}
 	c.doubtEmptySections(r)
 	c.doubtMostZeros(r)
+	r.doubtDueDate()
 }
 
 // doubt raises a doubt about the given students, unless the user has named all that are written.

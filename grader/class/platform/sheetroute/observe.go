@@ -18,7 +18,7 @@ import (
 // students without a submission. The rows have no grades. If the worksheet is an older one, the error is an
 // *inputfile.Error.
 func Observe(file string, content []byte, class gradeplan.ClassWork, known uploaded.Rows) ([]uploaded.Row, error) {
-	roster, err := students.ParseRoster(file, content)
+	roster, err := gradesheet.ParseRoster(file, content)
 	if err != nil {
 		return nil, err
 	}
@@ -47,10 +47,10 @@ func (c *column) readRefs(ids map[int][]string, known uploaded.Rows) (refs uploa
 	for at, student := range c.list.Students {
 		ref := uploaded.Row{ID: cmp.Or(ids[at]...), Name: student.Name, Email: student.Email, Keys: student.Keys}
 		ref.Column = c.id
-		ref.Submission.IsReopened = student.Reopened
-		ref.Submission.FollowUp = student.FollowUp && !student.Reopened
+		ref.Submission.IsReopened = student.Status.IsReopened
+		ref.Submission.FollowUp = student.FollowUp && !student.Status.IsReopened
 		// The date of a reopened attempt only says when it was reopened.
-		if student.Modified != "" && !student.Reopened {
+		if student.Modified != "" && !student.Status.IsReopened {
 			ref.Submission.Dates = []string{student.Modified}
 			ref.Submission.Language = c.list.Header.Text(c.list.Worksheet.DateColumn)
 		}
@@ -69,7 +69,7 @@ func (c *column) snapshot(student gradesheet.Student, digest string) uploaded.Sn
 	return uploaded.Snapshot{
 		Sheet: digest, Participant: student.ParticipantNumber(), Group: strings.Join(c.list.GroupCells(student), ""),
 		Submitted: student.Modified, Graded: student.GradeDate,
-		IsReopened: student.Reopened, IsEmpty: student.NoSubmission, IsHandedIn: student.HandedIn,
+		IsReopened: student.Status.IsReopened, IsEmpty: student.Status.Work == gradeplan.NoWork, IsHandedIn: student.Status.IsHandedIn(),
 		Cell: c.grade(student.Row.Text(c.list.Worksheet.GradeColumn)),
 	}
 }

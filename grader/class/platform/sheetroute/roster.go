@@ -9,7 +9,6 @@ import (
 	"golang.org/x/text/encoding"
 
 	"isrgrade/grader/class/platform/gradesheet"
-	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/internal/table"
 	"isrgrade/internal/inputfile"
 	"isrgrade/internal/textfmt"
@@ -75,7 +74,7 @@ func (s *Sheet) withNewColumn(title string) (*Sheet, error) {
 // readWorkbook converts a plain roster to CSV. It refuses any other workbook, since no platform imports that CSV.
 func readWorkbook(file string, content []byte, format string) (*Sheet, error) {
 	refusal := inputfile.ErrorAt(0, "this is "+format, useCSV).In(file)
-	roster, err := students.ParseRoster(file, content)
+	roster, err := gradesheet.ParseRoster(file, content)
 	if err != nil {
 		return nil, refusal
 	}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"testing"
 
+	"isrgrade/grader/class/platform/gradeplan"
 	"isrgrade/grader/class/platform/gradesheet"
 	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/record/decision"
@@ -20,7 +21,7 @@ const monday, friday = "2 March 2026, 21:00", "6 March 2026, 21:07"
 
 const (
 	plainSheet = "id,name,Grade,Section,email\n5,Ann Ash,,Tuesday,ann@x.org\n"
-	inMoodle   = "Identifier,Full name,Grade,Status,Maximum Grade\nParticipant 5,Ann Ash,,No submission,100.00\n"
+	inMoodle   = "Identifier,Full name,Grade,Status,Maximum Grade\nParticipant 5,Ann Ash,,No submission - 1 day,100.00\n"
 )
 
 // A situation holds the inputs of one fill or verify. The zero value is the first fill of plainSheet, in which Ann's
@@ -72,14 +73,18 @@ func (s situation) run(t *testing.T) Result {
 
 func (s situation) editRow(ann *gradesheet.Student) {
 	ann.Row.Cells[2].Text = s.cell
-	ann.Status = cmp.Or(s.status, ann.Status)
-	ann.Modified, ann.Extension, ann.OwnDueDate = s.modified, s.extension, s.ownDueDate
+	ann.Status.Text = cmp.Or(s.status, s.extension, ann.Status.Text)
+	ann.Modified = s.modified
+	if s.extension != "" || s.ownDueDate != "" {
+		ann.Status.Due = gradeplan.Due{Date: s.ownDueDate, IsOwn: true, HasExtension: s.extension != ""}
+	}
 	ann.Locked, ann.HasGradeDate = s.locked, s.hasGradeDate
 	if s.handedIn {
-		ann.HandedIn, ann.NoSubmission = true, false
+		ann.Status.Work = gradeplan.Submitted
 	}
 	if s.reopened {
-		ann.Reopened, ann.Modified = true, friday
+		ann.Status.IsReopened, ann.Status.HidesEarlierAttempt = true, true
+		ann.Modified = friday
 	}
 	if s.nameless {
 		ann.Name = ""

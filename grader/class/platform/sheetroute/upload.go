@@ -31,10 +31,11 @@ type Upload struct {
 
 // Change is a cell whose points change.
 type Change struct {
-	Line     int    // the line in the sheet, from 1
-	Student  string // the student's id in the sheet
-	Name     string // the student's name in the results, or else in the sheet
-	Old, New string
+	Line         int    // the line in the sheet, from 1
+	Student      string // the student's id in the sheet
+	Name         string // the student's name in the results, or else in the sheet
+	Old, New     string
+	HasOpenEntry bool // the student is on the list "Needs your attention"
 }
 
 // Replaces reports whether the cell had a grade, perhaps one entered by hand.
@@ -64,6 +65,7 @@ func (c *column) changes(plan gradeplan.Plan, verifies bool) (u Upload, err erro
 func (c *column) change(student gradesheet.Student, it gradeplan.Item, points result.Points) Change {
 	change := Change{Line: student.Row.Line, Student: student.DisplayID, Name: student.Name}
 	change.Old = student.Row.Cells[c.at].Text
+	change.HasOpenEntry = it.HasOpenEntry
 	change.New = c.formatPoints(points)
 	// A group's name lists the members at the time of grading, so the student's name in the sheet is better.
 	if len(it.Results) > 0 && (len(it.Results[0].Members) == 0 || change.Name == "") {

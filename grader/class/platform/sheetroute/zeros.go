@@ -9,6 +9,7 @@ import (
 	"isrgrade/grader/class/platform/gradeplan"
 	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/report/attention"
+	"isrgrade/internal/lists"
 	"isrgrade/internal/textfmt"
 )
 
@@ -69,7 +70,7 @@ func (c *column) doubtEmptySections(r *Result) {
 func (c *column) doubtMostZeros(r *Result) {
 	var zeros []gradeplan.Item
 	for _, it := range r.Plan.Items {
-		if c.getsNewZero(it) && !it.Status.HasNothing {
+		if c.getsNewZero(it) && it.Status.Work != gradeplan.NoWork {
 			zeros = append(zeros, it)
 		}
 	}
@@ -82,6 +83,31 @@ func (c *column) doubtMostZeros(r *Result) {
 		Remedy: attention.GradeWholeClass,
 		Unless: "those students have handed in nothing",
 	})
+}
+
+// doubtDueDate stops at a worksheet that does not show whether the due date of the class has passed, if the plan has
+// withheld zeros for that reason.
+func (r *Result) doubtDueDate() {
+	var keys []string
+	for _, it := range r.Plan.Items {
+		isWithheld := it.Missing != nil && it.Missing.NoZero.Kind == gradeplan.UnknownDue
+		if isWithheld && !it.Status.Due.IsOwn && !it.IsAccepted {
+			keys = append(keys, it.Key())
+		}
+	}
+	if keys == nil {
+		return
+	}
+	students := textfmt.Plural(len(keys), "student would get", "students would get")
+	r.Doubts = append(r.Doubts, Doubt{
+		What:   "the worksheet does not show that the due date has passed, and " + students + " 0",
+		Remedy: "before that date, omit --zero-missing",
+		Unless: "it has passed, or the assignment has none",
+	})
+	r.ToConfirm = lists.AppendNew(r.ToConfirm, keys...)
+	for _, key := range keys {
+		delete(r.All.Zeros, key)
+	}
 }
 
 // sectionsIn splits a student's sections, which Canvas joins as "A and B", or as "A, B, and C".

@@ -184,7 +184,7 @@ func TestTheZerosOfARosterAreWrittenAgainWithoutADoubt(t *testing.T) {
 }
 
 func TestWhichZerosCountTowardsADoubt(t *testing.T) {
-	const worksheet = "Identifier,Status,Grade,Maximum Grade\nParticipant 5,No submission,,100\n" +
+	const worksheet = "Identifier,Status,Grade,Maximum Grade\nParticipant 5,No submission - 1 day,,100\n" +
 		"Participant 6,No submission,,100\nParticipant 7,No submission,,100\nParticipant 8,Submitted,,100\n"
 	for _, test := range []struct{ name, sheet, want string }{
 		{"Moodle confirms them", worksheet, ""},

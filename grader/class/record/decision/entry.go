@@ -68,6 +68,7 @@ const (
 	KindNotDownloaded EntryKind = "not downloaded"
 	KindNamed         EntryKind = "named by"
 	KindLostChoice    EntryKind = "lost choice"
+	KindHeldDraft     EntryKind = "held draft" // makes the question about a draft hold the score
 	KindDoubt         EntryKind = "doubt"
 	// KindSeveral differs from "several", the key of releases up to 2.0.0, in which accepting chose no submission.
 	KindSeveral EntryKind = "one of several"

@@ -197,7 +197,9 @@ func (s Sheets) afterRun(last, now map[string]Facts) Sheets {
 		return !now[id].agreesWith(last[id].Status) || now[id].Files == "" && last[id].Files != ""
 	})
 	s.SheetEntries = slices.DeleteFunc(slices.Clone(s.SheetEntries), func(entry Entry) bool {
-		return now[entry.ID].Files != last[entry.ID].Files || now[entry.ID].Score != last[entry.ID].Score
+		was, is := last[entry.ID], now[entry.ID]
+		isSubmitted := entry.Kind == KindHeldDraft && was.Draft && !is.Draft
+		return is.Files != was.Files || is.Score != was.Score || isSubmitted
 	})
 	for i, entry := range s.SheetEntries {
 		// The student still has no submission, but the reason against a zero may be gone.

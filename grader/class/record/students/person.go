@@ -1,9 +1,5 @@
 package students
 
-import (
-	"isrgrade/grader/class/platform/gradesheet"
-)
-
 // TextAlone is the note for students who only typed text on the platform's page.
 const TextAlone = "handed in text, no file"
 
@@ -44,7 +40,10 @@ type PersonSubmissions struct {
 
 // Label returns the person's name, id and note for display in a list.
 func (p Person) Label() string {
-	label := gradesheet.Label(p.ID, p.Name)
+	label := p.ID
+	if p.Name != "" {
+		label = p.Name + " (" + p.ID + ")"
+	}
 	if p.Note != "" {
 		label += ": " + p.Note
 	}

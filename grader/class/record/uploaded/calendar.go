@@ -89,3 +89,10 @@ func lastClockChange(at time.Time) time.Time {
 		}
 	}
 }
+
+// IsEarlier reports whether one date of a worksheet is known to precede another of the same worksheet.
+func IsEarlier(date, other string) bool {
+	first, firstMonth, isFirstRead := parseTime(date)
+	second, secondMonth, isSecondRead := parseTime(other)
+	return isFirstRead && isSecondRead && firstMonth == secondMonth && first.Before(second)
+}

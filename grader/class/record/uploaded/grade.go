@@ -20,6 +20,8 @@ type Grade struct {
 	Attempt string `json:"attempt,omitempty"`
 	// IsExternal is set for a grade in a [Base] that agreed with the results, but that "grades fill" did not write.
 	IsExternal bool `json:"foreign,omitempty"`
+	// IsOfDraft is set for a grade in a [Base] that was written for work which has been a draft ever since.
+	IsOfDraft bool `json:"of_draft,omitempty"`
 }
 
 // IsExcused reports whether the cell has Canvas's word for an excused student, which agrees with every score.
@@ -106,6 +108,11 @@ func (b Base) MayReplace(cell Grade) bool {
 
 // WroteLast reports whether the cell has the grade that "grades fill" last wrote.
 func (b Base) WroteLast(cell Grade) bool { return len(b) > 0 && b[:1].MayReplace(cell) }
+
+// IsOfDraft reports whether the cell has a grade that was written for a draft; see [Grade.IsOfDraft].
+func (b Base) IsOfDraft(cell Grade) bool {
+	return slices.ContainsFunc(b, func(known Grade) bool { return known.IsOfDraft && cell.keeps(known) })
+}
 
 // HasWritten reports whether the base has any grade that "grades fill" wrote.
 func (b Base) HasWritten() bool {

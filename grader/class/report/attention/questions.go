@@ -70,7 +70,6 @@ func askOtherDialect(r StudentRecord) []Question {
 func askJudgeError(r StudentRecord) []Question {
 	return r.askIf(!r.program().HasScore(), "", r.program().Cause)
 }
-func askDraft(r StudentRecord) []Question      { return r.askIf(r.Status.Draft, decision.KeyDraft, "") }
 func askOtherCases(r StudentRecord) []Question { return r.askIf(r.IsOnOtherCases, "other cases", "") }
 func askFlaky(r StudentRecord) []Question      { return r.askIf(r.program().Flaky, "flaky", "") }
 func askUngraded(r StudentRecord) []Question   { return askAbout(r.Ungraded, "") }

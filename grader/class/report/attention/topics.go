@@ -141,7 +141,7 @@ func resultTopics() []topic {
 			title: "doubts about which file counts"},
 		{kind: "default-group", ask: askDefaultGroup,
 			title: "submissions of Moodle's default group"},
-		{kind: "draft", ask: askDraft,
+		{kind: "draft", ask: askDraft, holds: isHeldDraft,
 			title: "drafts, which were never submitted in Moodle"},
 		{kind: "other-dialect", ask: askOtherDialect,
 			title: "programs that seem to use another dialect (see --dialect)"},

@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"slices"
 
+	"isrgrade/grader/class/platform/gradesheet"
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/refusal"
 	"isrgrade/grader/class/record/students"
@@ -75,10 +76,10 @@ func (m *Merger) Add(class FolderSet) error {
 
 // allStudents returns the submissions, and the students of the roster who have none.
 func (m *Merger) allStudents() []students.Student {
-	var list *students.Roster
+	var list *gradesheet.Roster
 	if stored, err := folder.Folder(m.Settings.Path).Roster(); err == nil && stored.File != "" {
 		// Ignore a parse error. Without the roster, the missing students only lack their logins and email addresses.
-		list, _ = students.ParseRoster(stored.File, stored.Content)
+		list, _ = gradesheet.ParseRoster(stored.File, stored.Content)
 	}
 	handedIn := slices.DeleteFunc(slices.Clone(m.Run.Submissions), students.Student.IsAbsent)
 	return append(handedIn, list.Missing(m.Run.Roster)...)

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"isrgrade/grader/class/platform/gradesheet"
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/students"
 )
@@ -73,7 +74,7 @@ func addMergedOverrides(store *decision.Store, merged map[string]decision.Overri
 // missingStudents returns the students of the stored roster who have no submission, or nil if it cannot be read.
 func (f Folder) missingStudents(run storedRun) []students.Student {
 	stored, _ := f.Roster() // Without it, these students only lack their logins and email addresses.
-	list, _ := students.ParseRoster(stored.File, stored.Content)
+	list, _ := gradesheet.ParseRoster(stored.File, stored.Content)
 	return list.Missing(run.Roster)
 }
 

@@ -1,4 +1,4 @@
-package students
+package gradesheet
 
 import (
 	"cmp"
@@ -6,8 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/class/platform/gradesheet"
+	"isrgrade/grader/class/platform/gradeplan"
+	"isrgrade/grader/class/platform/planreport"
 	"isrgrade/grader/class/record/late"
+	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/internal/lists"
 )
@@ -15,12 +17,12 @@ import (
 // Join adds the roster's names to the submissions, matching by id or email address, and returns the
 // students and submissions that do not pair up. A group's submission belongs to each member. If a
 // student has several submissions, all are graded, and the instructor decides which counts.
-func (r *Roster) Join(submissions []Student) *RosterGaps {
+func (r *Roster) Join(submissions []students.Student) *students.RosterGaps {
 	r.FindIDColumn(submissions)
 	class := rosterQueries(submissions)
 	matcher := r.list.Matcher(class)
-	var unmatched []gradesheet.Author // an author of each element of gaps.Unknown
-	gaps := &RosterGaps{}
+	var unmatched []Author // an author of each element of gaps.Unknown
+	gaps := &students.RosterGaps{}
 	submissionIDs := make([][]string, len(r.list.Students)) // the ids of each student's submissions, by index in the roster
 	for i := range submissions {
 		known, unknown, why := r.fillNames(matcher, &submissions[i])
@@ -28,11 +30,11 @@ func (r *Roster) Join(submissions []Student) *RosterGaps {
 			submissionIDs[at] = append(submissionIDs[at], submissions[i].ID)
 		}
 		// A draft is work that the student uploaded to Moodle, but never submitted.
-		if slices.ContainsFunc(known, func(at int) bool { return r.list.Students[at].Draft }) {
+		if slices.ContainsFunc(known, func(at int) bool { return r.list.Students[at].Status.Work == gradeplan.Draft }) {
 			gaps.Drafts = append(gaps.Drafts, submissions[i].Person())
 		}
 		if len(unknown) > 0 {
-			gaps.Unknown = append(gaps.Unknown, Person{
+			gaps.Unknown = append(gaps.Unknown, students.Person{
 				ID: submissions[i].ID, Name: unknownName(submissions[i], unknown), Note: why,
 			})
 			unmatched = append(unmatched, rosterQuery(submissions[i], unknown[0]))
@@ -42,7 +44,7 @@ func (r *Roster) Join(submissions []Student) *RosterGaps {
 		whose := matcher.Whose(submission, func(at int) []string { return submissionIDs[at] })
 		gaps.Unknown[i].Note = wording.JoinWith("; ", gaps.Unknown[i].Note, whose)
 		if ids := r.namedBy(submission, submissionIDs); ids != nil {
-			gaps.Named = append(gaps.Named, Naming{gaps.Unknown[i].ID, ids})
+			gaps.Named = append(gaps.Named, students.Naming{gaps.Unknown[i].ID, ids})
 		}
 	}
 	for i, ids := range submissionIDs {
@@ -53,15 +55,15 @@ func (r *Roster) Join(submissions []Student) *RosterGaps {
 			}
 		case 1:
 		default:
-			gaps.Several = append(gaps.Several, PersonSubmissions{Person: r.person(i), Submissions: ids})
+			gaps.Several = append(gaps.Several, students.PersonSubmissions{Person: r.person(i), Submissions: ids})
 		}
 	}
 	gaps.WithoutZero = r.withoutZero(matcher, class, submissionIDs)
 	return gaps
 }
 
-// namedBy returns the value of [Naming.IDs], given the ids of each student's submissions.
-func (r *Roster) namedBy(unmatched gradesheet.Author, submissionIDs [][]string) (ids []string) {
+// namedBy returns the value of [students.Naming.IDs], given the ids of each student's submissions.
+func (r *Roster) namedBy(unmatched Author, submissionIDs [][]string) (ids []string) {
 	for _, at := range r.list.Named(unmatched) {
 		if submissionIDs[at] == nil {
 			ids = append(ids, r.person(at).ID)
@@ -73,7 +75,7 @@ func (r *Roster) namedBy(unmatched gradesheet.Author, submissionIDs [][]string) 
 
 // AuthorIDs returns the ids that the likely authors of a further submission have among the present students. The
 // submission must have been joined with the roster, which may be nil.
-func (r *Roster) AuthorIDs(submission Student, present Directory) (ids []string) {
+func (r *Roster) AuthorIDs(submission students.Student, present students.Directory) (ids []string) {
 	if id := present.CurrentID(submission); present.Has(id) {
 		return []string{id}
 	}
@@ -81,7 +83,7 @@ func (r *Roster) AuthorIDs(submission Student, present Directory) (ids []string)
 		return nil
 	}
 	for _, at := range r.list.Named(rosterQuery(submission, authors(submission)[0])) {
-		if id := present.CurrentID(Student{Keys: r.list.Students[at].Keys}); id != "" {
+		if id := present.CurrentID(students.Student{Keys: r.list.Students[at].Keys}); id != "" {
 			ids = append(ids, id)
 		}
 	}
@@ -89,12 +91,12 @@ func (r *Roster) AuthorIDs(submission Student, present Directory) (ids []string)
 }
 
 // FindIDColumn lets the roster also read the column that has the ids of the submissions, if its heading is unknown.
-func (r *Roster) FindIDColumn(submissions []Student) {
+func (r *Roster) FindIDColumn(submissions []students.Student) {
 	r.list = r.list.WithIDColumnOf(rosterQueries(submissions))
 }
 
 // rosterQueries returns a query for each author of the submissions.
-func rosterQueries(submissions []Student) (class []gradesheet.Author) {
+func rosterQueries(submissions []students.Student) (class []Author) {
 	for _, student := range submissions {
 		for _, author := range authors(student) {
 			class = append(class, rosterQuery(student, author))
@@ -103,11 +105,12 @@ func rosterQueries(submissions []Student) (class []gradesheet.Author) {
 	return class
 }
 
-// withoutZero returns the value of [RosterGaps.WithoutZero]. A note gives the reason, if it is the status
+// withoutZero returns the value of [students.RosterGaps.WithoutZero]. A note gives the reason, if it is the status
 // or a submission.
 func (r *Roster) withoutZero(
-	matcher gradesheet.Matcher, class []gradesheet.Author, submissionIDs [][]string,
-) (people []Person) {
+	matcher Matcher, class []Author, submissionIDs [][]string,
+) (people []students.Person) {
+	features := gradeplan.Features{ShowsWork: r.IsWorksheet()}
 	var claimants []int
 	isAnybodys := false
 	mayHave := map[int]string{} // says which unmatched submission may be a student's, by index in the roster
@@ -123,30 +126,30 @@ func (r *Roster) withoutZero(
 		isAnybodys = isAnybodys || anybody
 	}
 	for at, student := range r.list.Students {
-		why, _ := r.list.WhyNoZero(student)
+		why := planreport.WhyNoZero(student.Status, student.Status.NoZero(features))
 		why = cmp.Or(why, mayHave[at])
 		if submissionIDs[at] == nil && (why != "" || student.Locked || isAnybodys || slices.Contains(claimants, at)) {
-			people = append(people, Person{ID: r.person(at).ID, Note: why})
+			people = append(people, students.Person{ID: r.person(at).ID, Note: why})
 		}
 	}
 	return people
 }
 
-// latenessOf returns what a row of the roster says about the lateness of a submission. That is nothing if the row names
+// latenessOfVersion returns what a row of the roster says about the lateness of a submission. That is nothing if the row names
 // another version of the work.
-func latenessOf(row gradesheet.Student, submission Student) late.Lateness {
+func latenessOfVersion(row Student, submission students.Student) late.Lateness {
 	number, isOfGradescope := strings.CutPrefix(path.Base(submission.Program), "submission_")
 	isOtherUpload := isOfGradescope && row.SubmissionID != "" && row.SubmissionID != number
 	isOtherCommit := row.Commit != "" && !strings.Contains(row.Commit, submission.Version.Commit)
 	if isOtherUpload || isOtherCommit {
 		return late.Lateness{}
 	}
-	return row.Late
+	return row.Status.Late
 }
 
 // rosterQuery returns what is needed to look up one author of the submission in the roster.
-func rosterQuery(e Student, author Member) gradesheet.Author {
-	return gradesheet.Author{
+func rosterQuery(e students.Student, author students.Member) Author {
+	return Author{
 		ID: author.ID, Name: author.Name, Email: author.Email, DownloadName: e.Program,
 		IsGroupMember: len(e.Members) > 0, IsFile: e.SingleFile != "",
 	}
@@ -155,8 +158,8 @@ func rosterQuery(e Student, author Member) gradesheet.Author {
 // fillNames fills in a submission's names from the roster and, for a Moodle group, its members. It returns
 // the roster indices of the authors that it found, the authors that it did not find, and the reason
 // they were not found, if known.
-func (r *Roster) fillNames(matcher gradesheet.Matcher, entry *Student) (known []int, unknown []Member, why string) {
-	var people []Member
+func (r *Roster) fillNames(matcher Matcher, entry *students.Student) (known []int, unknown []students.Member, why string) {
+	var people []students.Member
 	var inRoster late.Lateness
 	group := false
 	for _, author := range authors(*entry) {
@@ -170,9 +173,9 @@ func (r *Roster) fillNames(matcher gradesheet.Matcher, entry *Student) (known []
 		known = lists.AppendNew(known, match.Students...)
 		for _, at := range match.Students {
 			student, person := r.list.Students[at], r.person(at)
-			inRoster = inRoster.With(latenessOf(student, *entry))
+			inRoster = inRoster.With(latenessOfVersion(student, *entry))
 			entry.Keys = lists.AppendNew(entry.Keys, student.Keys...) // ids, logins and email addresses
-			people = append(people, Member{ID: person.ID, Name: cmp.Or(person.Name, author.Name), Email: student.Email})
+			people = append(people, students.Member{ID: person.ID, Name: cmp.Or(person.Name, author.Name), Email: student.Email})
 		}
 	}
 	if !entry.Late.IsKnown || inRoster.IsLate() { // A download at most marks late work, and a roster may say how late.
@@ -186,42 +189,42 @@ func (r *Roster) fillNames(matcher gradesheet.Matcher, entry *Student) (known []
 	case len(entry.Members) == 0:
 		entry.Name = people[0].Name
 	default:
-		entry.Name = JoinNames(people)
+		entry.Name = students.JoinNames(people)
 	}
 	return known, unknown, why
 }
 
 // unknownName returns the platform's name for the student or, for a group, the names of the
 // members who are not in the roster.
-func unknownName(student Student, unknown []Member) string {
+func unknownName(student students.Student, unknown []students.Member) string {
 	if len(student.Members) == 0 {
 		return student.Name
 	}
-	return JoinNames(unknown)
+	return students.JoinNames(unknown)
 }
 
 // person describes the student with the given roster index for reports. It falls back on the identifier
 // column, because GitHub Classroom puts the name there and leaves the name column empty.
-func (r *Roster) person(at int) Person {
+func (r *Roster) person(at int) students.Person {
 	student := r.list.Students[at]
-	return Person{ID: student.Keys[0], Name: cmp.Or(student.Name, student.Identifier)}
+	return students.Person{ID: student.Keys[0], Name: cmp.Or(student.Name, student.Identifier)}
 }
 
-// Missing returns a Student without files for each student in gaps.Missing, which lists those on the
+// Missing returns a student without files for each student in gaps.Missing, which lists those on the
 // roster who handed in nothing. The receiver and gaps may be nil.
-func (r *Roster) Missing(gaps *RosterGaps) []Student {
+func (r *Roster) Missing(gaps *students.RosterGaps) []students.Student {
 	if gaps == nil {
 		return nil
 	}
 	rosterIndex := map[string]int{} // indices in the roster, by student id
 	if r != nil {
 		for at := range r.list.Students {
-			rosterIndex[OtherID(r.person(at).ID)], rosterIndex[r.person(at).ID] = at, at
+			rosterIndex[students.OtherID(r.person(at).ID)], rosterIndex[r.person(at).ID] = at, at
 		}
 	}
-	var submissions []Student
+	var submissions []students.Student
 	for _, person := range gaps.Missing {
-		student := Student{ID: person.ID, Name: person.Name}
+		student := students.Student{ID: person.ID, Name: person.Name}
 		if at, found := rosterIndex[person.ID]; found {
 			// Keys are the student's other ids.
 			student.Email, student.Keys = r.list.Students[at].Email, r.list.Students[at].Keys
@@ -233,8 +236,8 @@ func (r *Roster) Missing(gaps *RosterGaps) []Student {
 
 // AuthorsOf returns the students who handed in a submission, with their ids and names from the roster if it
 // lists them. The receiver may be nil.
-func (r *Roster) AuthorsOf(student Student) []Person {
-	var people []Person
+func (r *Roster) AuthorsOf(student students.Student) []students.Person {
+	var people []students.Person
 	if r != nil {
 		known, _, _ := r.fillNames(r.list.Matcher(nil), &student) // the indices of the authors in the roster
 		for _, at := range known {
@@ -242,15 +245,15 @@ func (r *Roster) AuthorsOf(student Student) []Person {
 		}
 	}
 	if len(people) == 0 {
-		return []Person{student.Person()}
+		return []students.Person{student.Person()}
 	}
 	return people
 }
 
 // authors returns the members of the group, or else the single student.
-func authors(e Student) []Member {
+func authors(e students.Student) []students.Member {
 	if len(e.Members) > 0 {
 		return e.Members
 	}
-	return []Member{{ID: e.ID, Name: e.Name, Email: e.Email}}
+	return []students.Member{{ID: e.ID, Name: e.Name, Email: e.Email}}
 }

@@ -1,14 +1,13 @@
-package students
+package gradesheet
 
 import (
-	"isrgrade/grader/class/platform/gradesheet"
 	"isrgrade/internal/inputfile"
 )
 
 // A Roster is the parsed list of the students who are enrolled in a course.
 type Roster struct {
 	file string
-	list *gradesheet.List
+	list *List
 }
 
 // IsWorksheet reports whether the roster is Moodle's grading worksheet.
@@ -23,21 +22,21 @@ func ParseRoster(file string, content []byte) (*Roster, error) {
 	return &Roster{file, list}, nil
 }
 
-func parseList(content []byte) (*gradesheet.List, *inputfile.Error) {
-	switch format := gradesheet.WorkbookFormat(content); format {
+func parseList(content []byte) (*List, *inputfile.Error) {
+	switch format := WorkbookFormat(content); format {
 	case "": // not a workbook
 		text, problem := inputfile.Text(content)
 		if problem != nil {
 			problem.Remedy = `save the file as "CSV UTF-8"`
 			return nil, problem
 		}
-		return gradesheet.FromCSV(text)
-	case gradesheet.XLSX:
-		return gradesheet.FromXLSX(content)
+		return FromCSV(text)
+	case XLSX:
+		return FromXLSX(content)
 	default:
 		return nil, inputfile.ErrorAt(1, "this is "+format, `save it as "CSV UTF-8" or .xlsx`)
 	}
 }
 
 // List returns the roster's table.
-func (r *Roster) List() *gradesheet.List { return r.list }
+func (r *Roster) List() *List { return r.list }

@@ -1,20 +1,21 @@
-package students
+package gradesheet
 
 import (
+	"isrgrade/grader/class/record/students"
 	"strings"
 	"testing"
 )
 
 // joined returns a roster, and its gaps for submissions with the given ids.
-func joined(t *testing.T, text, ids string) (*Roster, []Student, *RosterGaps) {
+func joined(t *testing.T, text, ids string) (*Roster, []students.Student, *students.RosterGaps) {
 	t.Helper()
 	roster, err := ParseRoster("class.csv", []byte(text))
 	if err != nil {
 		t.Fatal(err)
 	}
-	var class []Student
+	var class []students.Student
 	for id := range strings.FieldsSeq(ids) {
-		class = append(class, Student{ID: id, Program: id + ".c"})
+		class = append(class, students.Student{ID: id, Program: id + ".c"})
 	}
 	return roster, class, roster.Join(class)
 }
@@ -22,7 +23,7 @@ func joined(t *testing.T, text, ids string) (*Roster, []Student, *RosterGaps) {
 const (
 	worksheet = "Identifier,Status,Grade,Maximum Grade,Grade can be changed,Room\n" +
 		"Participant 1,Submitted for grading,,100,Yes,a\nParticipant 2,No submission,,100,No,b\n" +
-		"Participant 3,No submission,,100,Yes,c\n"
+		"Participant 3,No submission - Overdue by: 1 day,,100,Yes,c\n"
 	canvas = "Student,ID,SIS User ID,SIS Login ID,Section,Lab (7)\n    Points Possible,,,,,100\n" +
 		"\"Ash, Ada\",1,,ada,A,\n\"Birch, Ben\",2,,ben,A,\n"
 )
@@ -84,7 +85,7 @@ func TestWhoIsExpectedToGetNoZero(t *testing.T) {
 func TestTheWorksheetGivesAGroupItsMembers(t *testing.T) {
 	roster, _, _ := joined(t, "Identifier,Full name,Group,Grade,Maximum Grade\n"+
 		"Participant 1,Ada Ash,Red,,100\nParticipant 2,Ben Birch,Red,,100\nParticipant 3,Cy Cedar,,,100\n", "")
-	class := []Student{
+	class := []students.Student{
 		{ID: "7", Name: "Red", Program: "Red_7_assignsubmission_file"},
 		{ID: "3", Name: "Cy Cedar", Program: "Cy Cedar_3_assignsubmission_file"},
 	}

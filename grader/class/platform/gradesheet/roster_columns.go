@@ -1,15 +1,16 @@
-package students
+package gradesheet
 
 import (
 	"fmt"
 	"strings"
 
+	"isrgrade/grader/class/record/students"
 	"isrgrade/internal/inputfile"
 	"isrgrade/internal/textfmt"
 )
 
 // CheckHeader returns an *inputfile.Error if the roster's first row is evidently a student's, and otherwise nil.
-func (r *Roster) CheckHeader(submissions []Student) error {
+func (r *Roster) CheckHeader(submissions []students.Student) error {
 	if problem := r.list.CheckHeader(rosterQueries(submissions)); problem != nil {
 		return problem.In(r.file)
 	}
@@ -19,7 +20,7 @@ func (r *Roster) CheckHeader(submissions []Student) error {
 // CheckColumns returns a note on which columns were read, if the roster lacks names or ids, and otherwise "". It takes
 // the number of submissions, and what [Roster.Join] has returned for them. It returns an *inputfile.Error if nothing
 // shows that any column has ids, neither its heading nor its values.
-func (r *Roster) CheckColumns(submissions int, gaps *RosterGaps) (string, error) {
+func (r *Roster) CheckColumns(submissions int, gaps *students.RosterGaps) (string, error) {
 	h := r.list.Headings()
 	if h.FoundByValues == len(h.IDs) && len(gaps.Unknown) == submissions {
 		what := fmt.Sprintf("no column of %q has the ids of the submissions", r.list.Header.Texts())
