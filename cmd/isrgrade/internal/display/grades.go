@@ -57,6 +57,7 @@ func GradeChanges(out io.Writer, filled sheetroute.Result, book grades.Grades, c
 	if filled.Doubts == nil {
 		list.writeUnknownZeros()
 	}
+	list.warnOfPenalty()
 	writeMoodleNotes(out, filled, book)
 	writeOpenEntries(out, book)
 }

@@ -154,12 +154,27 @@ func (l differenceList) adviseLookingUp(d planreport.Difference) {
 }
 
 func (l differenceList) warnOfTwoDeductions(d planreport.Difference) {
+	if d.RuleDeduction > 0 {
+		const text = "    warning: the late rule has already deducted %s; if the platform has a late policy too, %s"
+		l.line(text, d.RuleDeduction, removeLateRule)
+	}
 	if d.LateDeduction <= 0 {
 		return
 	}
 	l.line("    warning: the work is late, and the results already have your deduction of %s; "+
 		"with a late policy, the student loses points twice", d.LateDeduction)
 	l.line("    to remove your deduction: %s", howToRemoveDeduction(l.book, d.ID))
+}
+
+const removeLateRule = "switch that off, or remove the key late from grading.yaml and run batch"
+
+// warnOfPenalty warns of the grades that have the deduction of the late rule, where Moodle may take its own unseen.
+func (l differenceList) warnOfPenalty() {
+	if late := l.report.MayLoseTwice; late != nil {
+		l.line("warning: the late rule has deducted points from %s.", textfmt.FirstFew(late, maxNamedStudents))
+		l.line("  A late penalty in Moodle would come on top of that, and isrgrade cannot see one. If there is one, %s.",
+			removeLateRule)
+	}
 }
 
 func howToRemoveDeduction(book grades.Grades, id string) string {

@@ -51,6 +51,7 @@ func MoodleChanges(out io.Writer, r moodleroute.Result, book grades.Grades, comm
 			l.line("  to remove your deduction: %s", howToRemoveDeduction(book, d.ID))
 		}
 	}
+	l.warnOfPenalty()
 	differences, _ := splitByRow(r.Differences)
 	if differences != nil {
 		l.line("leaves %s:", textfmt.Plural(len(differences), "grade", "grades"))

@@ -39,6 +39,8 @@ type Remedies struct {
 	// LateDeduction is what the instructor has deducted from late work, if the grade is even lower than the resulting
 	// score. The platform's late policy may then have punished the lateness a second time.
 	LateDeduction result.Points
+	// RuleDeduction is the same for the late rule.
+	RuleDeduction result.Points
 }
 
 // compare compares the student's grade, as the plan leaves it, with the final score. It does not rely on the decision
@@ -56,12 +58,16 @@ func (p *planner) compare(it *Item, isNewlyAccepted bool) {
 	if !agrees {
 		it.State = it.stateIfDifferent()
 	}
-	d.LateDeduction = p.lateDeduction(it)
+	if it.isBelowScore() {
+		d.LateDeduction = p.deductionIfLate(it)
+		d.RuleDeduction = it.Scored[0].LateDeduction()
+	}
 	if it.IsAccepted {
 		d.IsNewlyAccepted = isNewlyAccepted
 		d.AgreeingScore = p.agreeingScore(it)
 	}
 	it.Outcome = p.classify(it, agrees)
+	it.MayLoseTwice = p.Features.HidesPenalty && it.Write != nil && len(it.Scored) == 1 && it.Scored[0].LateDeduction() > 0
 	if p.Features.HidesPenalty && d.LateDeduction == 0 {
 		if deduction := p.deductionIfLate(it); deduction > p.history.LateWarnings[it.ID()] {
 			it.PenaltyWarning = deduction
@@ -172,16 +178,13 @@ func (p *planner) agreeingScore(it *Item) *result.Points {
 	return new(result.Scale(*grade.Points, grade.Max, scored.MaxScore))
 }
 
-// lateDeduction returns the value of [Remedies.LateDeduction].
-func (p *planner) lateDeduction(it *Item) result.Points {
+// isBelowScore reports whether the platform has a lower grade than the final score, and not just an outdated one.
+func (it *Item) isBelowScore() bool {
 	grade := it.gradeAfter()
 	if len(it.Scored) != 1 || grade.Points == nil || !it.IsAccepted && it.State.rule().remedy == writeIt {
-		return 0
+		return false
 	}
-	if *grade.Points >= it.Scores[0] || grade.Agrees(it.Scored[0].Score(), it.Scored[0].MaxScore) {
-		return 0
-	}
-	return p.deductionIfLate(it)
+	return *grade.Points < it.Scores[0] && !grade.Agrees(it.Scored[0].Score(), it.Scored[0].MaxScore)
 }
 
 // deductionIfLate returns the instructor's deduction if the work is late, and otherwise 0.
@@ -193,5 +196,5 @@ func (p *planner) deductionIfLate(it *Item) result.Points {
 	if !scored.Lateness().IsLate() && !p.lateness[scored.ID].IsLate() || scored.PointsSet {
 		return 0
 	}
-	return scored.Result.Score - scored.Score()
+	return scored.Result.Score - scored.LateDeduction() - scored.Score()
 }

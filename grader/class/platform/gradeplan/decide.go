@@ -28,15 +28,16 @@ func (p *planner) decide(it *Item) bool {
 		return false
 	case it.Has(*due):
 		it.HasScore = true
-	case it.IsAccepted, it.hasScoreInEarlierAttempt(), p.choices.Verify:
+	case it.IsAccepted, it.hasScoreInEarlierAttempt():
+	case !it.IsReplaced && !it.stateIfDifferent().IsProtected() && p.mayLoseAttempt(it, *due):
+		it.Obstacle = IntoEmptyAttempt
+	case p.choices.Verify:
 	case it.IsReplaced:
 		it.Write = due
 	case it.stateIfDifferent().IsProtected():
 	case p.choices.Keep && it.Grade.Points != nil:
 		it.Obstacle = Kept
 		it.Kept = due
-	case p.mayLoseAttempt(it, *due):
-		it.Obstacle = IntoEmptyAttempt
 	default:
 		it.Write = due
 	}

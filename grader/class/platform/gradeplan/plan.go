@@ -64,6 +64,8 @@ type Item struct {
 	Difference Difference
 	// PenaltyWarning is the instructor's deduction for late work, if the platform may take its own penalty unseen.
 	PenaltyWarning result.Points
+	// MayLoseTwice is set if that platform gets a grade from which the late rule has deducted points.
+	MayLoseTwice bool
 }
 
 // Work is what the class has of one student.

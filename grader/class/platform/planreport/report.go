@@ -46,6 +46,8 @@ type Report struct {
 	UsedAttempts []Difference
 	// LateDeductions lists the students with a [gradeplan.Item.PenaltyWarning], which is their LateDeduction here.
 	LateDeductions []Difference
+	// MayLoseTwice names the students for whom [gradeplan.Item.MayLoseTwice] is set.
+	MayLoseTwice []string
 	// Warnings are sentences that the instructor must see, although they change nothing.
 	Warnings []string
 	// Record is what the output folder is to store.
@@ -116,6 +118,9 @@ func (r *Report) add(it gradeplan.Item, d Difference) {
 	if it.Missing != nil && it.Missing.NoZero.Kind.LacksFact() && !it.IsAccepted {
 		unknown := Difference{Student: d.Student, Key: d.Key, Why: WhyNoZero(it.Status, it.Missing.NoZero.Kind)}
 		r.UnknownZeros = append(r.UnknownZeros, unknown)
+	}
+	if it.MayLoseTwice {
+		r.MayLoseTwice = append(r.MayLoseTwice, d.Student)
 	}
 	if it.PenaltyWarning > 0 {
 		d.LateDeduction = it.PenaltyWarning

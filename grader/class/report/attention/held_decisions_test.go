@@ -42,6 +42,10 @@ func waysToBeHeld() map[Kind]func(*Index) {
 		"second-repository": func(class *Index) {
 			class.Notices.SecondRepositories = map[string][]students.Student{"ada": {{ID: "ada-1"}}}
 		},
+		"draft": func(class *Index) {
+			class.Roster = &students.RosterGaps{Drafts: []students.Person{{ID: "ada"}}}
+			entry(decision.Entry{Kind: decision.KindHeldDraft})(class)
+		},
 		"unopened":  func(class *Index) { class.Summaries[0].IsUnopened = true },
 		"memorized": func(class *Index) { class.Summaries[0].EditedCases = "fails them" },
 		"doubt":     func(class *Index) { class.Summaries[0].Doubts = []result.Doubt{{Text: "which one"}} },
