@@ -2,13 +2,13 @@ package submission
 
 import (
 	"bytes"
-	"io"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"isrgrade/grader"
+	"isrgrade/internal/osfile"
 	"isrgrade/reference"
 	"isrgrade/runner/source/sourceline"
 	"isrgrade/runner/toolchain"
@@ -47,12 +47,7 @@ func sourceOf(path string) sourceFile {
 
 // readStart returns the start of a file. It ignores errors, because the text is only searched for a cause of failure.
 func readStart(path string) []byte {
-	file, err := os.Open(path)
-	if err != nil {
-		return nil
-	}
-	defer file.Close()
-	text, _ := io.ReadAll(io.LimitReader(file, maxSourceBytes))
+	text, _ := osfile.ReadStart(os.Open, path, maxSourceBytes)
 	return text
 }
 

@@ -5,6 +5,7 @@ package osfile
 
 import (
 	"errors"
+	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -49,4 +50,15 @@ func Age(path string) time.Duration {
 func Exists(path string) bool {
 	_, err := os.Stat(path)
 	return err == nil
+}
+
+// ReadStart returns at most limit bytes from the start of a file. The function open, such as [OpenNoFollow], decides
+// which links may lead to it.
+func ReadStart(open func(string) (*os.File, error), name string, limit int) ([]byte, error) {
+	file, err := open(name)
+	if err != nil {
+		return nil, err
+	}
+	defer file.Close()
+	return io.ReadAll(io.LimitReader(file, int64(limit)))
 }

@@ -3,7 +3,6 @@ package collect
 import (
 	"bytes"
 	"errors"
-	"io"
 	"io/fs"
 	"path/filepath"
 	"strings"
@@ -43,7 +42,7 @@ func ReadSource(source *result.Source, part intake.Part) {
 			source.Truncated = true
 			return fs.SkipAll
 		}
-		text, err := readStart(path, left+1)
+		text, err := osfile.ReadStart(osfile.OpenNoFollow, path, left+1)
 		if err != nil || bytes.IndexByte(text, 0) >= 0 {
 			return nil
 		}
@@ -65,15 +64,6 @@ func ReadSource(source *result.Source, part intake.Part) {
 func isSourceFile(name string) bool {
 	_, known := CommentsOf(name)
 	return !strings.HasPrefix(name, ".") && (known || strings.EqualFold(name, "Makefile"))
-}
-
-func readStart(path string, size int) ([]byte, error) {
-	file, err := osfile.OpenNoFollow(path)
-	if err != nil {
-		return nil, err
-	}
-	defer file.Close()
-	return io.ReadAll(io.LimitReader(file, int64(size)))
 }
 
 // CommentsOf returns the comment syntax of a file. It reports false if the file is not source code.

@@ -7,7 +7,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"os"
 	"path"
@@ -55,7 +54,9 @@ func Read(folder string) (course Course, found bool, err error) {
 	if !info.Mode().IsRegular() {
 		return Course{}, true, badManifest(folder, "is not a regular file", "replace it with a file such as "+manifestExample)
 	}
-	content, err := readManifest(manifest)
+	// The file may have been replaced by a pipe or a link since it was checked. One more byte shows that it is too
+	// large.
+	content, err := osfile.ReadStart(osfile.OpenNoFollow, manifest, maxManifestSize+1)
 	if err != nil {
 		return Course{}, true, failure.Unreadable(manifest, err)
 	}
@@ -66,18 +67,6 @@ func Read(folder string) (course Course, found bool, err error) {
 		return Course{}, true, err
 	}
 	return course, true, nil
-}
-
-// readManifest returns the content of a manifest file. It reads at most maxManifestSize+1 bytes, which is enough for the
-// caller to see that a file is too large.
-func readManifest(name string) ([]byte, error) {
-	// The file may have been replaced by a pipe or a link since it was checked.
-	file, err := osfile.OpenNoFollow(name)
-	if err != nil {
-		return nil, err
-	}
-	defer file.Close()
-	return io.ReadAll(io.LimitReader(file, maxManifestSize+1))
 }
 
 func parseManifest(folder string, content []byte) (Course, error) {

@@ -8,6 +8,8 @@ import (
 	"runtime"
 	"strings"
 	"time"
+
+	"isrgrade/internal/osfile"
 )
 
 // ExecutablesBelow returns the modification time of each program in a folder and its subfolders, by
@@ -35,7 +37,7 @@ func ExecutablesBelow(folder string) (map[string]time.Time, error) {
 		if err != nil {
 			return err
 		}
-		head, err := headOf(root.Open, path)
+		head, err := osfile.ReadStart(root.Open, path, headSize)
 		if err == nil && (IsExecutable(info) && IsProgram(head) || LacksPermission(info, head)) {
 			found[path] = info.ModTime()
 		}

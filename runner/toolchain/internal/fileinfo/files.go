@@ -3,7 +3,6 @@
 package fileinfo
 
 import (
-	"io"
 	"io/fs"
 	"os"
 	"path"
@@ -11,6 +10,7 @@ import (
 	"strings"
 
 	"isrgrade/internal/inputfile"
+	"isrgrade/internal/osfile"
 )
 
 // These limits on the size of a submission are far above what a real program needs.
@@ -45,13 +45,8 @@ func TextOf(file string) string {
 	if !IsFile(file) {
 		return ""
 	}
-	f, err := os.Open(file)
-	if err != nil {
-		return ""
-	}
-	defer f.Close()
 	// A read error is ignored here, because the compiler later reports any file that it cannot read.
-	text, _ := io.ReadAll(io.LimitReader(f, MaxSourceText))
+	text, _ := osfile.ReadStart(os.Open, file, MaxSourceText)
 	if IsUTF16(text) {
 		text = inputfile.Decode(text)
 	}

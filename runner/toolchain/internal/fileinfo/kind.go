@@ -4,12 +4,13 @@ import (
 	"bytes"
 	"debug/elf"
 	"encoding/binary"
-	"io"
 	"os"
 	"path"
 	"runtime"
 	"slices"
 	"strings"
+
+	"isrgrade/internal/osfile"
 )
 
 // headSize is enough for the header of an executable or the line of a shebang.
@@ -122,14 +123,4 @@ func Shebang(head []byte) []string {
 }
 
 // HeadOf returns the first bytes of a file.
-func HeadOf(file string) ([]byte, error) { return headOf(os.Open, file) }
-
-// headOf is like [HeadOf], but opens the file with the given function, such as that of an [os.Root].
-func headOf(open func(string) (*os.File, error), file string) ([]byte, error) {
-	f, err := open(file)
-	if err != nil {
-		return nil, err
-	}
-	defer f.Close()
-	return io.ReadAll(io.LimitReader(f, headSize))
-}
+func HeadOf(file string) ([]byte, error) { return osfile.ReadStart(os.Open, file, headSize) }
