@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"strings"
 
+	"isrgrade/internal/textfmt"
 	"isrgrade/reference"
 )
 
@@ -61,7 +62,7 @@ func (r *Reader) failCommand(line []byte) {
 	for _, verb := range r.model.Grammar.Verbs {
 		examples = append(examples, `"`+verb.Example+`"`)
 	}
-	r.fail("write "+joinWords(examples, "or")+"; "+noteAdvice, "%q is not a command", excerpt(line))
+	r.fail("write "+textfmt.JoinOr(examples)+"; "+noteAdvice, "%q is not a command", excerpt(line))
 }
 
 // maxExamples is the maximum number of example commands that an error shows.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/internal/textfmt"
 	"isrgrade/reference"
 )
 
@@ -33,7 +34,7 @@ func (r *Reader) headerAdvice() string {
 	for _, line := range r.model.Grammar.Header {
 		names = append(names, line.Name)
 	}
-	return "start with " + joinWords(names, "and") + ", in this order"
+	return "start with " + textfmt.JoinAnd(names) + ", in this order"
 }
 
 // noteAdvice is for text that may be a note, as the lesson has beside its commands. Only the author knows if it is one.

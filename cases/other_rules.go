@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"isrgrade/internal/suggest"
+	"isrgrade/internal/textfmt"
 	"isrgrade/reference"
 )
 
@@ -54,7 +55,7 @@ func reproduces(ids []string) string {
 	case 1:
 		return sentence + " (as does " + others[0] + ")."
 	default:
-		return sentence + " (as do " + joinWords(others, "and") + ")."
+		return sentence + " (as do " + textfmt.JoinAnd(others) + ")."
 	}
 }
 

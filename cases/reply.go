@@ -4,7 +4,8 @@ import (
 	"bytes"
 	"fmt"
 	"slices"
-	"strings"
+
+	"isrgrade/internal/textfmt"
 )
 
 // readReply reads a line of expected output, such as "> t=130 ...", and attaches it to the
@@ -72,14 +73,5 @@ func (r *Reader) replyingVerbs() string {
 			names = append(names, verb.Name)
 		}
 	}
-	return joinWords(names, "or")
-}
-
-// joinWords joins words: "a", "a or b", "a, b or c".
-func joinWords(words []string, conjunction string) string {
-	last := len(words) - 1
-	if last < 1 {
-		return strings.Join(words, "")
-	}
-	return strings.Join(words[:last], ", ") + " " + conjunction + " " + words[last]
+	return textfmt.JoinOr(names)
 }

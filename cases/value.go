@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"isrgrade/internal/textfmt"
 	"isrgrade/reference"
 )
 
@@ -133,7 +134,7 @@ func adviceFor(arg *reference.Arg, example string) string {
 	asInExample := `, as in "` + example + `"`
 	switch arg.Kind {
 	case reference.Choice:
-		return "give " + joinWords(arg.Words, "or") + asInExample
+		return "give " + textfmt.JoinOr(arg.Words) + asInExample
 	case reference.Name:
 		return "give a word of letters and digits" + asInExample
 	case reference.Broker:

@@ -16,12 +16,17 @@ func Plural[N int | int64](n N, singular, plural string) string {
 }
 
 // JoinAnd joins items as a sentence does: "a, b and c".
-func JoinAnd(items []string) string {
+func JoinAnd(items []string) string { return join(items, " and ") }
+
+// JoinOr is like [JoinAnd], but returns "a, b or c".
+func JoinOr(items []string) string { return join(items, " or ") }
+
+func join(items []string, conjunction string) string {
 	last := len(items) - 1
 	if last < 1 {
 		return strings.Join(items, "")
 	}
-	return strings.Join(items[:last], ", ") + " and " + items[last]
+	return strings.Join(items[:last], ", ") + conjunction + items[last]
 }
 
 // FirstFew joins at most limit items with commas, and counts the others: "a, b and 3 more".
