@@ -13,7 +13,7 @@ func CostlyFaultOf(r result.Result) wording.CostlyFault {
 	const costlyPercent = 40
 	isCostly := func(otherwise result.Points) bool { return 100*(otherwise-r.Score) >= costlyPercent*r.MaxScore }
 	if r.ScoreIfFixed != nil && r.OutputPenalty == nil && isCostly(*r.ScoreIfFixed) {
-		return wording.CostlyFault{Cause: outputFault(r), Evidence: IfFixedText(r), IfFixed: r.ScoreIfFixed}
+		return wording.CostlyFault{Cause: outputFault(r), Evidence: IfFixedText(r)}
 	}
 	if r.SoleFault == nil || !isCostly(r.MaxScore) {
 		return wording.CostlyFault{}

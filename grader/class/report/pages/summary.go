@@ -32,9 +32,8 @@ type Summary struct {
 	Remarks       []string            // see [attention.Index.Remarks]
 	StaleSheets   []string            // the line of Attention about grades that still need uploading, if any
 	// Absent is the number of students who have points from the instructor but no submission. Count includes them.
-	Absent     int
-	ConfigFile string // the name of the configuration file that was last used; "" if unknown
-	Copies     int    `json:",omitempty"` // see [classpage.CountCopies]
+	Absent int
+	Copies int `json:",omitempty"` // see [classpage.CountCopies]
 }
 
 // MistakeCount counts the submissions that have a fault, separately for those whose report calls it likely. ID is ""
@@ -48,7 +47,7 @@ func summarize(class attention.Index) Summary {
 	all := class.Summaries
 	summary := Summary{
 		Count: len(all), Verdicts: map[result.Verdict]int{},
-		StaleSheets: class.StaleSheets(), OtherCases: class.OtherCases, ConfigFile: class.Notices.ConfigFile,
+		StaleSheets: class.StaleSheets(), OtherCases: class.OtherCases,
 		Attention: attention.NeedsAttention(class),
 	}
 	summary.Remarks = class.Remarks()

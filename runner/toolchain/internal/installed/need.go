@@ -30,8 +30,6 @@ type Need struct {
 	IsCCompiler bool
 	// OnlyFor says what the tool is needed for, if most programs of the language run without it.
 	OnlyFor string
-	// Alternative is optional advice on what the user can do instead of installing the tool.
-	Alternative string
 
 	// FindInProject looks for the tool among the user's own files before the search path is tried.
 	// FindFallback looks for it if the search path does not have it. Both are optional, and neither runs
@@ -63,11 +61,7 @@ func (n Need) MissingMessage(language string) string {
 
 // Remedy returns the advice for a tool that was not found.
 func (n Need) Remedy() string {
-	remedy := fmt.Sprintf("install %s or put it on PATH", n.Install)
-	if n.Alternative != "" {
-		remedy += "; " + n.Alternative
-	}
-	return remedy
+	return fmt.Sprintf("install %s or put it on PATH", n.Install)
 }
 
 // Probe is a command that makes a tool print where it is installed. This is needed because the file on the search path may
