@@ -36,7 +36,7 @@ func KeyNames(keys []Key) string {
 
 // normalized returns the configuration with one spelling for each value that has several.
 func (c Config) normalized() Config {
-	c = c.WithOutputPenalty().WithoutDefaultTotal()
+	c = c.WithOutputPenalty().withoutDefaultTotal()
 	c.MakePathsAbsolute()
 	c.Roster = Absolute(c.Roster)
 	c.Dialect = cmp.Or(c.Dialect, reference.Handout)

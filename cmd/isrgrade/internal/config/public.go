@@ -1,7 +1,6 @@
 package config
 
 import (
-	"bytes"
 	"cmp"
 	"fmt"
 	"io/fs"
@@ -228,13 +227,9 @@ func (c Config) PublicText(ids []string) ([]byte, error) {
 		c.Suites.Random = Random{}
 	}
 	suites := publicSuites{c.Suites.Edition, c.Suites.Cases, c.Suites.Extra, c.Suites.Random}
-	c = c.WithOutputPenalty().WithoutDefaultTotal()
+	c = c.WithOutputPenalty()
 	public := publicConfig{c.Track, c.Dialect, c.Points, c.Weights, suites, c.Strict, c.Limits, c.OutputPenalty}
 	text, err := yamlfile.Marshal(public)
-	// An older release refuses the key, and a student who then deleted it would silently get other cases.
-	line := fmt.Appendf(nil, "\n  edition: %d", c.Edition())
-	const comment = "%s # if your isrgrade refuses this line, upgrade, and do not delete it"
-	text = bytes.Replace(text, line, fmt.Appendf(nil, comment, line), 1)
 	const heading = "# The settings of this assignment, which isrgrade check reads. Changing them does not change your grade.\n"
 	return append([]byte(heading), text...), err
 }

@@ -141,7 +141,7 @@ func NonDefaultKeys(text []byte) ([]Key, error) {
 		cfg.Dialect = ""
 	}
 	defaults.OutputPenalty = Config{Strict: cfg.Strict}.WithOutputPenalty().OutputPenalty
-	cfg = cfg.WithOutputPenalty().WithoutDefaultTotal()
+	cfg = cfg.WithOutputPenalty().withoutDefaultTotal()
 	withTimeout := defaults.Limits
 	if cpu, err := time.ParseDuration(cfg.Limits.CPU); err == nil {
 		withTimeout.SetCPU(cpu)

@@ -36,9 +36,8 @@ func (c *Config) checkTotal() error {
 	return nil
 }
 
-// WithoutDefaultTotal returns the configuration with one spelling of its total, which is none for 100. Older releases
-// refuse the key, and can then still read an export.
-func (c Config) WithoutDefaultTotal() Config {
+// withoutDefaultTotal returns the configuration with one spelling of its total, which is none for 100.
+func (c Config) withoutDefaultTotal() Config {
 	total := c.Total()
 	c.Points = ""
 	if total != 0 {

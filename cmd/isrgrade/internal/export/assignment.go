@@ -151,7 +151,7 @@ func (a Assignment) GradingFiles() ([]File, error) {
 	}
 	var text bytes.Buffer
 	// An instructor may edit the file, or use it in place of a lost one.
-	err = cfg.WithoutDefaultTotal().PrintEditable(&text, slices.Contains(cfg.Explicit(), config.OwnWeightKey))
+	err = cfg.PrintEditable(&text, slices.Contains(cfg.Explicit(), config.OwnWeightKey))
 	file := plainFile(exportedConfig, text.Bytes())
 	if cfg.Suites.Hidden.Seed != nil {
 		file.Mode = SecretMode
