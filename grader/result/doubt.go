@@ -17,7 +17,7 @@ type Doubt struct {
 	// Problem and Advice are the two parts of Text, if it has advice; see [NewDoubt].
 	Problem string `json:"problem,omitempty"`
 	Advice  string `json:"advice,omitempty"`
-	// Compared has the numbers in the Text of a DoubtChoice. Releases up to 2.0.0 did not store it.
+	// Compared has the numbers in the Text of a DoubtChoice.
 	Compared Comparison `json:"compared,omitzero"`
 	// Key identifies a doubt whose Text has been converted to the assignment's points. It is the Text of 100 points, so
 	// that a decision about the doubt outlasts a change of the total.

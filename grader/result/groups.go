@@ -25,7 +25,7 @@ type Identity struct {
 	// OtherPrograms names the candidates that were not graded.
 	OtherPrograms []string `json:"other_programs,omitempty"`
 	// GradedFile is the main file or project that was graded, by the student's name for it, as
-	// in "code.zip/src/leader.c". Results of releases up to 1.1.0 do not have it.
+	// in "code.zip/src/leader.c". It may be "".
 	GradedFile string `json:"graded_file,omitempty"`
 	// GradedUpload is the number of the student's upload that holds that file, counting from 1.
 	GradedUpload int `json:"graded_upload,omitempty"`

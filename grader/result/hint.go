@@ -8,7 +8,7 @@ import (
 // A Hint describes a fault in how a program reads, prints or exits, or another cause of failure that is not a rule of
 // the exercise. Code decides by its fields, and only a report joins them into a sentence.
 type Hint struct {
-	Kind  string `json:"kind"`            // such as [DebugPrint]; it may be "" in a result of release 1.13.0 or earlier
+	Kind  string `json:"kind"`            // such as [DebugPrint], or "" if unknown
 	Title string `json:"title,omitempty"` // the kind in a few words
 	// Case names the visible case that shows the fault. If a hidden case shows it, InHiddenCase is set instead.
 	Case         string `json:"case,omitempty"`

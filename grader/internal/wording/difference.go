@@ -6,7 +6,7 @@ import (
 )
 
 // DifferenceOfCase returns where the output of a failed case first differs from the expected output. That is c.Difference,
-// which the grader finds by aligning the two outputs. If it is nil, as after a crash or in the result of an older release,
+// which the grader finds by aligning the two outputs. If it is nil, as after a crash,
 // DifferenceOfCase returns a Difference without Text that holds the first pair of lines that differ.
 func DifferenceOfCase(c result.CaseResult) result.Difference {
 	return orByPosition(c.Difference, c.Expected, c.Actual)

@@ -68,7 +68,7 @@ func (c Config) publicDigests() map[string]string {
 	}
 	add(editionKey, c.lowestEdition(c.Edition()))
 	if !c.usesBuiltInCases() {
-		add(editionKey, 0) // as release 1.17.0 stored it
+		add(editionKey, 0) // the edition has no effect then
 	}
 	weights, _ := c.weights()
 	delete(weights, HiddenPart)

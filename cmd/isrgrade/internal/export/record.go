@@ -46,7 +46,7 @@ type record struct {
 	Schema string                     `json:"schema"`
 	Flags  map[Kind]map[string]string `json:"flags"`
 	Files  map[string]recordedFile    `json:"files"`
-	// Cases keeps the edition for an update after the settings file was deleted. Releases before 1.18.0 wrote none.
+	// Cases keeps the edition for an update after the settings file was deleted.
 	Cases recordedCases `json:"cases,omitzero"`
 	config.Withdrawals
 }

@@ -20,7 +20,7 @@ import (
 type storedSettings struct {
 	Track  string `json:"track"`
 	Config string `json:"config"` // in the format of grading.yaml
-	// Flags names the flags of this and earlier runs that still apply. Releases up to 1.18.0 did not store them.
+	// Flags names the flags of this and earlier runs that still apply. It is nil if they are unknown.
 	Flags []string `json:"flags"`
 	// Release 1.3.0 stored the next two settings here, and not in Config. They are read only to open its output folders.
 	Locate    bool     `json:"locate,omitempty"`

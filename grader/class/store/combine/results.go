@@ -17,7 +17,7 @@ import (
 // A version describes one student's submission and result in one of the two folders that are being merged.
 type version struct {
 	files           string    // the digest of the submitted files; "" without a submission
-	since           time.Time // when the files were downloaded or found to be gone; zero if an earlier release did not store it
+	since           time.Time // when the files were downloaded or found to be gone; zero if unknown
 	key             journal.Key
 	hasScore        bool
 	program         string            // the program that "decide --program" had chosen when the folder was graded
