@@ -114,14 +114,20 @@ func (b Grades) HandedInNoProgram() []students.Person {
 // Read reads an output folder, or the JSONFile in it. It refuses a folder whose last run
 // is unfinished, since its reports may have outdated scores.
 func Read(path string) (Grades, error) {
-	if info, err := os.Stat(path); err == nil && info.IsDir() {
+	info, err := os.Stat(path)
+	if err == nil && info.IsDir() || errors.Is(err, fs.ErrNotExist) && filepath.Ext(path) != ".json" {
 		path = filepath.Join(path, folder.JSONFile)
 	}
 	out := folder.Folder(filepath.Dir(path))
 	// Without the lock, another command could change the folder between the files that are read here.
-	if lock, err := out.LockShared(); err == nil {
+	lock, err := out.LockShared()
+	_, isBusy := errors.AsType[*folder.BusyError](err)
+	switch {
+	case err == nil:
 		defer lock.Close()
-	} else if errors.As(err, new(*folder.BusyError)) && !out.Has(folder.Unfinished) {
+	case isBusy && out.Has(folder.Unfinished):
+		return Grades{}, fmt.Errorf("a batch or merge is running in %s; wait until it has finished", out)
+	case isBusy:
 		return Grades{}, err
 	}
 	state, stateErr := session.ReadState(string(out))
@@ -136,6 +142,8 @@ func Read(path string) (Grades, error) {
 		return Grades{}, fmt.Errorf("the last run in %s is unfinished; run the same batch or merge command again, and let it finish", out)
 	case out.Has(folder.Deciding):
 		return Grades{}, fmt.Errorf("a decision in %s is not in the reports yet; run isrgrade decide with only that folder", out)
+	case errors.Is(err, fs.ErrNotExist) && filepath.Base(path) == folder.JSONFile:
+		return Grades{}, fmt.Errorf("%s has no results yet; run isrgrade batch first, with that folder as -o", out)
 	case err != nil || !hasRun:
 		return book, err
 	}

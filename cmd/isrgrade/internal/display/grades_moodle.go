@@ -138,7 +138,7 @@ func MoodleSurprises(out io.Writer, r moodleroute.Result, book grades.Grades, co
 	if ids != nil {
 		l.line("No further grade is sent until you answer. Find the cause in Moodle, and restore what is lost.")
 		l.offer("To leave Moodle as it then is", Verify, "--accept", strings.Join(ids, ","))
-		l.offer("To write the final score, and go on", Write, "--replace", strings.Join(ids, ","))
+		l.offer("To go on sending, with the final score in place of any other grade", Write, "--replace", strings.Join(ids, ","))
 	}
 }
 
@@ -188,7 +188,7 @@ func noteTitle(kind moodleroute.NoteKind) string {
 		moodleroute.Frozen: "not saved by Moodle, which from release 5.3 keeps a grade that is released or ready for " +
 			"that; set the workflow back to \"In marking\", and send again",
 		moodleroute.Stranded: "grades that will not reach the gradebook, because Moodle has reopened the attempt " +
-			"while it kept them back; release or reveal them, and send again",
+			"while it kept them back; release or reveal them, and verify then says how each can be entered",
 		moodleroute.LockedAtScore: "locked or overridden in the gradebook, which has the final score; " +
 			"nothing is sent",
 		moodleroute.Unrevealed:       "grades that reach the gradebook once you reveal the students' identities",

@@ -32,8 +32,8 @@ func gradesSendCommand(c *console.Console) *cli.Command {
 			"A grade that isrgrade did not write is left alone, and listed. So is that of a student who has handed " +
 			"in again. If the command is interrupted, run it again to finish.\n\n" +
 			"Example: isrgrade grades send --results graded --zero-missing\n\n" +
-			"Exit status: 0 if every grade has arrived, 1 if some are unsent or differ, 2 for wrong usage, " +
-			"3 if Moodle cannot be reached.",
+			"Exit status: 0 if Moodle has the final score of each student whom it lists, 1 if some are unsent or " +
+			"differ, 2 for wrong usage, 3 if Moodle cannot be reached.",
 		Flags: []cli.Flag{
 			&cli.StringFlag{Name: "results", Usage: "the output `FOLDER` of isrgrade batch"},
 			cmdflag.Toggle("scale", "convert the points to the assignment's maximum"),

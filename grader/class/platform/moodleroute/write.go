@@ -125,11 +125,14 @@ func (s *sender) write(ctx context.Context, w Write, d draft) (isDone bool, err 
 		d = draft{}
 	}
 	s.count(w, d.id != 0)
-	if isSurprise {
-		return false, err
+	if !isSurprise {
+		s.hasWritten.Store(true)
 	}
-	s.hasWritten.Store(true)
-	return true, s.Log.update(w.students, func(at int, receipt *Receipt) { w.recordArrival(at, d, receipt) })
+	if s.hasArrived(w, d) {
+		record := func(at int, receipt *Receipt) { w.recordArrival(at, d, receipt) }
+		err = errors.Join(err, s.Log.update(w.students, record))
+	}
+	return !isSurprise, err
 }
 
 func (b *Book) formOf(w Write, d draft) moodle.GradingForm {
