@@ -2,6 +2,7 @@ package assessment
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json/jsontext"
 	"encoding/json/v2"
 	"fmt"
@@ -28,6 +29,7 @@ type document struct {
 	DecidedLate   late.Lateness  `json:"decided_lateness,omitzero"`
 	Steps         Steps          `json:"steps,omitempty"`
 	ScoreIfLatest *result.Points `json:"score_if_latest,omitempty"`
+	Score         *result.Points `json:"score,omitempty"`        // hides the result's; nil without [Assessment.HasScore]
 	GradedScore   *result.Points `json:"graded_score,omitempty"` // the measured score, if there is a final one
 	Override      string         `json:"override,omitempty"`
 	PointsSet     bool           `json:"points_set,omitempty"`
@@ -47,8 +49,11 @@ func (a Assessment) MarshalJSON() ([]byte, error) {
 		Override: a.DecisionNote, PointsSet: a.PointsSet, Reviewed: a.Reviewed,
 		LateText: a.Late.String(), DecidedLate: a.DecidedLate, Steps: a.Steps, ScoreIfLatest: a.ScoreIfLatest,
 	}
-	d.ChoiceDoubts, d.Score = a.Doubts, a.Score()
-	if a.FinalScore != nil {
+	d.ChoiceDoubts = a.Doubts
+	if a.HasScore() {
+		d.Score = new(a.Score())
+	}
+	if a.FinalScore != nil && a.Verdict != result.JudgeError {
 		d.GradedScore = &a.Result.Score
 	}
 	object, err := textfmt.JSON(textfmt.MapStrings(d, textfmt.VisibleBytes), "")
@@ -90,14 +95,15 @@ func (a *Assessment) UnmarshalJSON(text []byte) error {
 	if err := json.Unmarshal(text, &d); err != nil {
 		return err
 	}
+	d.Result.Score = *cmp.Or(d.Score, new(result.Points))
 	r, err := d.Upgrade()
 	*a = Assessment{
 		Result: r, Origin: d.Origin, Doubts: slices.Clone(r.ChoiceDoubts),
 		DecisionNote: d.Override, PointsSet: d.PointsSet, Reviewed: d.Reviewed,
 		DecidedLate: d.DecidedLate, Steps: d.Steps, ScoreIfLatest: d.ScoreIfLatest,
 	}
-	if d.GradedScore != nil {
-		a.Result.Score, a.FinalScore = *d.GradedScore, new(r.Score)
+	if d.GradedScore != nil || d.PointsSet {
+		a.Result.Score, a.FinalScore = *cmp.Or(d.GradedScore, new(result.Points)), new(r.Score)
 	}
 	a.upgrade(d.LateText)
 	return err
