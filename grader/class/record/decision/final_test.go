@@ -1,0 +1,86 @@
+package decision
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"isrgrade/grader/class/record/assessment"
+	"isrgrade/grader/class/record/late"
+	"isrgrade/grader/result"
+)
+
+func TestTheStepsToTheFinalScore(t *testing.T) {
+	const minute, hour, day = late.Minute, late.Hour, late.Day
+	usual := &late.Rule{Deduct: 1000, IsPercent: true, Per: day, Grace: 15 * minute, Until: 3 * day}
+	hourly := &late.Rule{Deduct: 150, Per: hour, Until: late.Forever}
+	for name, test := range map[string]struct {
+		rule    *late.Rule
+		late    late.Lateness
+		decided Adjustment
+		want    string // of 20 points
+	}{
+		"no rule":                  {nil, late.By(day), Adjustment{}, "20 []"},
+		"unknown lateness":         {usual, late.Lateness{}, Adjustment{}, "20 []"},
+		"the end of the grace":     {usual, late.By(15 * minute), Adjustment{}, "20 []"},
+		"a second later":           {usual, late.By(15*minute + 1), Adjustment{}, "18 [2 deducted for lateness]"},
+		"the end of the first day": {usual, late.By(day + 15*minute), Adjustment{}, "18 [2 deducted for lateness]"},
+		"the last second":          {usual, late.By(3*day + 15*minute), Adjustment{}, "14 [6 deducted for lateness]"},
+		"too late":                 {usual, late.By(3*day + 15*minute + 1), Adjustment{}, "0 [20 deducted as too late]"},
+		"no late work is taken":    {&late.Rule{Per: day}, late.Marked(), Adjustment{}, "0 [20 deducted as too late]"},
+		"points for each hour":     {hourly, late.By(hour + 1), Adjustment{}, "17 [3 deducted for lateness]"},
+		"more than the score":      {hourly, late.By(day), Adjustment{}, "0 [20 deducted for lateness]"},
+		"excused":                  {usual, late.By(9 * day), Adjustment{Late: new(late.Duration(0))}, "20 []"},
+		"a deduction on top":       {usual, late.By(30 * hour), deductionOf(100, 2000), "15 [4 deducted for lateness 1 deducted]"},
+		"points":                   {usual, late.By(30 * hour), pointsOf(1800, 2000), "18 [4 deducted for lateness set to 18 by hand]"},
+		"a clear range":            {usual, late.FromWorksheet("1 day 6 hours"), Adjustment{}, "16 [4 deducted for lateness]"},
+		"a range of two days":      {usual, late.FromWorksheet("1 day"), Adjustment{}, "18 [2 deducted for lateness] or 16"},
+		"only a mark":              {hourly, late.Marked(), Adjustment{}, "18.5 [1.5 deducted for lateness] or 0"},
+	} {
+		measured := assessment.Assessment{Result: result.Result{Score: result.Hundred, MaxScore: result.Hundred}, Late: test.late}
+		a := test.decided.Apply(measured, Terms{Total: 2000, Rule: test.rule})
+		got := fmt.Sprint(a.Score(), a.Steps)
+		if a.ScoreIfLatest != nil {
+			got += " or " + a.ScoreIfLatest.String()
+		}
+		if got != test.want {
+			t.Errorf("%s: got %s, want %s", name, got, test.want)
+		}
+	}
+}
+
+func TestWhichDecisionsLatenessPutsInDoubt(t *testing.T) {
+	facts := func(files string, l late.Lateness, hasRule bool) Facts {
+		return Facts{Files: files, Late: l, HasRule: hasRule}
+	}
+	hour, day, onTime := late.By(late.Hour), late.By(late.Day), late.By(0)
+	deduct, excuse := deductionOf(100, 2000), Adjustment{Late: new(late.Duration(0))}
+	unanswered := Facts{Files: "a", Unanswered: []string{KeyLateOfOtherFiles, KeyStaleDeduction}}
+	for name, test := range map[string]struct {
+		set       Adjustment
+		seen, now Facts
+		want      string
+	}{
+		"the work is later":             {deduct, facts("a", hour, false), facts("b", day, false), KeyStaleDeduction},
+		"there is no deduction":         {Adjustment{}, facts("a", hour, false), facts("b", day, false), ""},
+		"the work is less late":         {deduct, facts("a", day, false), facts("a", hour, false), ""},
+		"it was for punctual work":      {deduct, facts("a", onTime, false), facts("b", day, false), ""},
+		"another route is more exact":   {deduct, facts("a", late.FromWorksheet("1 day"), false), facts("a", late.By(88800), false), ""},
+		"new files on Canvas":           {deduct, facts("a", late.Marked(), false), facts("b", late.Marked(), false), KeyStaleDeduction},
+		"the same files on Canvas":      {deduct, facts("a", late.Marked(), false), facts("a", late.Marked(), false), ""},
+		"it is older than the rule":     {deduct, facts("a", hour, false), facts("a", hour, true), KeyStaleDeduction},
+		"older, but for punctual work":  {deduct, facts("a", onTime, false), facts("b", hour, true), ""},
+		"it was made under the rule":    {deduct, facts("a", hour, true), facts("b", day, true), ""},
+		"another command came between":  {deduct, unanswered, facts("a", hour, false), KeyStaleDeduction},
+		"an excuse, and new files":      {excuse, facts("a", hour, true), facts("b", day, true), KeyLateOfOtherFiles},
+		"an excuse, and the same files": {excuse, facts("a", hour, true), facts("a", day, true), ""},
+		"an excuse, and no files":       {excuse, facts("a", hour, true), Facts{}, ""},
+		"an excuse, and a deduction":    {excuse, unanswered, facts("a", hour, true), KeyLateOfOtherFiles},
+	} {
+		if got := lateDoubts(test.set, test.seen, test.now); !slices.Equal(got, slices.DeleteFunc([]string{test.want}, isEmpty)) {
+			t.Errorf("%s: got %q, want %q", name, got, test.want)
+		}
+	}
+}
+
+func isEmpty(text string) bool { return text == "" }
