@@ -82,7 +82,7 @@ func (c heldClass) outcome() string {
 	hasScore := slices.ContainsFunc(filled.Differences, func(d planreport.Difference) bool {
 		return d.Hold != nil && d.Score != ""
 	})
-	if table := c.file(folder.CSVFile); hasScore != (strings.Count(table, ",\n") < len(book.Results)) {
+	if table := c.file(folder.CSVFile); hasScore != (strings.Count(table, ",,,0\n") < len(book.Results)) {
 		c.t.Errorf("the held students are %q, and the table is:\n%s", held, table)
 	}
 	if hasScore != strings.Contains(c.file(folder.IndexFile), "<span>held") {

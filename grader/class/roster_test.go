@@ -264,7 +264,7 @@ func TestLatenessComesFromThePlatformAndChangesNoPoints(t *testing.T) {
 	if at := slices.Index(rows[0], "late"); at < 0 || rows[1][at] != "late" || rows[2][at] != "" {
 		t.Errorf("the gradebook does not say who is late:\n%s", s.file(folder.CSVFile))
 	}
-	if !regexp.MustCompile(`(?s)Late work[^<]*: 1</h3>.*<td><bdi>late<`).MatchString(s.file(folder.IndexFile)) {
+	if !regexp.MustCompile(`(?s)Late work[^<]*: 1</h3>.*<td><bdi>late; a late policy`).MatchString(s.file(folder.IndexFile)) {
 		t.Error("the page of the class does not say who is late")
 	}
 }

@@ -31,6 +31,7 @@ suites:
   hidden: {dir: hidden, seed: 987654321, HIDDEN}
 strict: true
 output-penalty: .5
+late: {deduct: 2.5%, per: hour, grace: 1d 2h, until: 0}
 limits: {wall: 9s, cpu: 3s, memory: 300MiB, stdout: 2MiB, stderr: 3MiB, scratch: 5MiB, processes: 33}
 show: none
 confine: limits
@@ -70,7 +71,7 @@ func TestIntegrationEveryKeySurvivesEveryExportThatMayHaveIt(t *testing.T) {
 		{"student", "isrgrade.yaml", public},
 		{"github", "isrgrade.yaml", public},
 		{"classroom50", "autograder/grading.yaml", public + " confine jobs"},
-		{"gradescope", "grading.yaml", public + " confine jobs show suites.hidden.dir suites.hidden.seed suites.hidden.count suites.hidden.vary"},
+		{"gradescope", "grading.yaml", public + " confine jobs show late suites.hidden.dir suites.hidden.seed suites.hidden.count suites.hidden.vary"},
 	}
 	defaults, _ := config.Load("", "")
 	isSet := map[string]bool{}

@@ -178,7 +178,7 @@ func (b *batch) grade(ctx context.Context) error {
 			return err
 		}
 	}
-	b.session.KeepLateness()
+	b.update.MatchLateness()
 	if err := b.checkAssignment(jobs); err != nil {
 		return err
 	}

@@ -6,20 +6,31 @@ import (
 
 	"isrgrade/grader/class/collect"
 	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/record/uploaded"
 	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/result"
 )
 
 // A final score follows the lateness and the late rule of each run, although neither changes a stored result.
 
-// KeepLateness lets unchanged work stay as late as it was, if this run's download and roster do not tell.
-func (s *Session) KeepLateness() {
+// MatchLateness gives each submission the lateness of its graded version. Unchanged work stays as late as it was, if
+// this run's download and roster do not tell, or speak of a newer version.
+func (u *Update) MatchLateness() {
+	s := u.Session
 	for _, submissions := range [][]collect.Submission{s.Class, s.Submissions} {
 		for i, submission := range submissions {
 			last := s.Store.Shown[submission.ID]
-			if !submission.Late.IsKnown && last.Files == s.Keys[submission.ID].Content {
+			hasNewer := slices.ContainsFunc(s.Store.Rows, func(row uploaded.Row) bool {
+				return row.ID == submission.ID && row.Submission.IsNewer
+			})
+			isSame := last.Files == s.Keys[submission.ID].Content
+			switch {
+			case isSame && (!submission.Late.IsKnown || hasNewer):
 				submissions[i].Late = last.Late
+			case !isSame && last.Files != "" && u.hasSameWorksheet && !hasNewer && s.Scope.Late != nil:
+				submissions[i].Late = late.Lateness{} // The worksheet is about the files that these have replaced.
 			}
 		}
 	}

@@ -170,7 +170,7 @@ func (m *StoredState) RestoreNames(submissions []collect.Submission) *students.R
 // HasRun reports whether a run has stored its state in the output folder.
 func (m *StoredState) HasRun() bool { return m.Previous.Schema != "" }
 
-// Settings returns the encoded grading options of the last run. Folders of releases up to 1.2.0 have none.
+// Settings returns the encoded grading options of the last run.
 func (m *StoredState) Settings() []byte { return m.Previous.Settings }
 
 // ConfigFile returns the last configuration file that a run was given.

@@ -27,6 +27,7 @@ type Update struct {
 	EarlierScores      map[string]manifest.EarlierScore // the score before the settings changed, by id
 	Gone               []students.Student               // submissions that were graded earlier and have left the class's folder
 	olderRoster        string                           // see [Report.OlderRoster]
+	hasSameWorksheet   bool                             // whether the roster is the worksheet of the last run
 	changes            []Change                         // submissions that were graded again
 }
 
@@ -56,7 +57,8 @@ func (u *Update) observeRoster() error {
 		return nil
 	}
 	last := LoadState(s.Scope.Out).StoredRoster().Stored()
-	if err != nil || last != nil && bytes.Equal(last.Content, roster.Stored().Content) && s.Store.Rows != nil {
+	u.hasSameWorksheet = last != nil && bytes.Equal(last.Content, roster.Stored().Content)
+	if err != nil || u.hasSameWorksheet && s.Store.Rows != nil {
 		return err
 	}
 	s.Store.Observe(decision.Sheet{Rows: seen, IsRoster: true}, nil)

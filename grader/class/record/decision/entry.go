@@ -70,8 +70,7 @@ const (
 	KindLostChoice    EntryKind = "lost choice"
 	KindHeldDraft     EntryKind = "held draft" // makes the question about a draft hold the score
 	KindDoubt         EntryKind = "doubt"
-	// KindSeveral differs from "several", the key of releases up to 2.0.0, in which accepting chose no submission.
-	KindSeveral EntryKind = "one of several"
+	KindSeveral       EntryKind = "one of several"
 
 	KindRollback EntryKind = "return"
 	KindConflict EntryKind = "conflict"

@@ -9,6 +9,7 @@ import (
 
 	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/uploaded"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
 	"isrgrade/internal/suggest"
@@ -116,7 +117,8 @@ func (r StudentRecord) askForLateness(problem, advice string) []Question {
 func askLateInSheet(r StudentRecord) []Question {
 	s, shown := r.program(), r.Status.Late
 	isNews := shown.IsKnown && (!s.Late.IsKnown || shown.Contradicts(s.Late))
-	if !r.dependsOnRule() || !isNews || r.Rows.HasNewer(r.ID) {
+	hasNewer := slices.ContainsFunc(r.Rows, func(row uploaded.Row) bool { return row.Submission.IsNewer })
+	if !r.dependsOnRule() || !isNews || hasNewer {
 		return nil
 	}
 	if rule := r.terms.Rule; rule.CostsTheSame(shown.Min, s.Late.Min) && rule.CostsTheSame(shown.Max, s.Late.Min) {

@@ -55,7 +55,6 @@ type Manifest struct {
 	// Versions has all tools of the machine, for the results that were graded while a version could not be read.
 	Versions journal.Versions `json:"versions,omitempty"`
 	// Contents holds, by id, the digest of every readable submission of the class, so that a merge can notice a stale shard.
-	// Only shards since release 1.11.0 have it.
 	Contents map[string]string `json:"contents,omitempty"`
 	// Feedback is the learning platform for which the students' pages are also packed into feedback.zip, or "" for none.
 	Feedback string `json:"feedback,omitempty"`
@@ -75,7 +74,7 @@ type Manifest struct {
 	// Newest holds, by id, the newest version that any run has seen.
 	Newest      map[string]Seen `json:"newest,omitempty"`
 	HiddenCases int             `json:"hidden_cases,omitempty"`
-	// Edition is that of the run's cases; see [result.Identity.Edition]. Releases before 1.18.0 did not store it.
+	// Edition is that of the run's cases; see [result.Identity.Edition].
 	Edition int `json:"edition,omitempty"`
 	// OtherEdition is a warning that the settings file has another one; see [Stated].
 	OtherEdition string `json:"other_edition,omitempty"`

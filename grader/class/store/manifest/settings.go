@@ -50,7 +50,7 @@ type ConfigFile struct {
 	Digest  string `json:"digest"`            // the digest of the content that was read
 	Changed bool   `json:"changed,omitempty"` // whether the file has been edited since it was last read
 	IsGone  bool   `json:"gone,omitempty"`    // whether it has been deleted since
-	// Settings is the digest of what the file sets, which a comment does not change. Releases before 3.0.0 lack it.
+	// Settings is the digest of what the file sets, which a comment does not change.
 	Settings string `json:"settings,omitempty"`
 }
 
