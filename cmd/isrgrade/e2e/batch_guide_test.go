@@ -97,7 +97,7 @@ func TestIntegrationDocumentsShowATermWithAFolder(t *testing.T) {
 
 	wantFileTexts(t, dir, map[string]string{
 		"graded/index.html":        "Dee Example",
-		"graded/students/cy.html":  "two days late",
+		"graded/students/cy.html":  "20 deducted for lateness (2 days late)",
 		"graded/students/ben.html": "agreed in office hours",
 		"graded/results.xml":       "<testsuites",
 		"class-filled.csv":         "dee,Dee Example,90",
