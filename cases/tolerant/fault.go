@@ -44,6 +44,12 @@ type Fault struct {
 	Stray string
 }
 
+// IsEmptyValue reports whether the fault is an empty value in another form than the exercise's, such as "PENDING=-".
+func (f Fault) IsEmptyValue() bool {
+	_, value, isField := strings.Cut(f.Field, "=")
+	return isField && f.Want != "" && meansNothing(trim(value))
+}
+
 // formatFaults compares a reply that could be read with its right form, and returns at most one fault.
 func formatFaults(printed, want string, fields []field) []Fault {
 	printed = strings.TrimRight(printed, " \t\r")

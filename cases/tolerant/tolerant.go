@@ -242,6 +242,16 @@ func (o *Output) Skipping(outlines map[string]bool) *Output {
 	return rest
 }
 
+// Without returns the output without the faults of its replies that match, so that those replies count as printed.
+func (o *Output) Without(matches func(Fault) bool) *Output {
+	rest := *o
+	rest.Replies = slices.Clone(o.Replies)
+	for i, reply := range o.Replies {
+		rest.Replies[i].Faults = slices.DeleteFunc(slices.Clone(reply.Faults), matches)
+	}
+	return &rest
+}
+
 // Outline returns the distinct words of a text. The lines that one statement prints mostly have the same outline.
 func Outline(text string) string {
 	const maxBytes = 1000

@@ -65,8 +65,13 @@ func trim(text string) string {
 	return strings.Trim(text, separators+brackets+"=:.")
 }
 
+// meansNothing reports whether a value is one of the ways to print an empty or absent one.
+func meansNothing(text string) bool {
+	return slices.Contains([]string{"", "-", "none", "null", "nil", "set"}, strings.ToLower(text))
+}
+
 func readValue(field *reference.Arg, text string, word func(string) string) (string, bool) {
-	isEmpty := slices.Contains([]string{"", "-", "none", "null", "nil", "set"}, strings.ToLower(text))
+	isEmpty := meansNothing(text)
 	switch {
 	case isEmpty && field.Empty != "":
 		return field.Empty, true

@@ -255,6 +255,9 @@ func KindOfReply(model *reference.Model, reply string) string {
 
 // titleOfValues returns the values of Title and Field for a line that was aligned with the expected one.
 func (f replyFormat) titleOfValues(want, got outputLine, preferred string) (title, field string) {
+	if field := f.wrongFieldOfMalformed(want, got); field != "" {
+		return "the program prints a wrong " + f.model.Word(field), field
+	}
 	if want.reply == nil || got.reply == nil {
 		return "the program prints " + f.kindOf(want) + " in the wrong form", ""
 	}
@@ -267,6 +270,21 @@ func (f replyFormat) titleOfValues(want, got outputLine, preferred string) (titl
 		title = "the program prints a wrong " + f.model.Word(value.Name)
 	}
 	return title, value.Name
+}
+
+// wrongFieldOfMalformed returns the name of a wrong field in a line that is no reply, but has all fields of the
+// expected one. It prefers any other field to the HW, and returns "" for other lines.
+func (f replyFormat) wrongFieldOfMalformed(want, got outputLine) (name string) {
+	if want.reply == nil || got.reply != nil {
+		return ""
+	}
+	wrong := DifferingFields(want.text, got.text)
+	for _, value := range want.reply.Values[1:] {
+		if slices.Contains(wrong, f.model.Word(value.Name)) && (name == "" || name == reference.LabelHW) {
+			name = value.Name
+		}
+	}
+	return name
 }
 
 // valueToDescribe returns the position of the wrong value that says most about the fault. That is the field with the preferred
@@ -289,6 +307,9 @@ func (f replyFormat) valueToDescribe(want, got outputLine, preferred string) int
 
 // describeValues says how the printed line got differs from want, the expected line with which it was aligned.
 func (f replyFormat) describeValues(want, got outputLine, preferred string) string {
+	if field := f.wrongFieldOfMalformed(want, got); field != "" {
+		return f.model.Word(field) + " is wrong in " + f.nameOf(want)
+	}
 	if want.reply == nil || got.reply == nil {
 		return f.nameOf(want) + " has the wrong form"
 	}

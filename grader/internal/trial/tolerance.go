@@ -3,6 +3,7 @@ package trial
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"isrgrade/cases/tolerant"
 	"isrgrade/grader/result"
@@ -17,6 +18,7 @@ type Tolerance struct {
 	unasked    bool            // overlook a reply after every command; no run shows that only some commands get one
 	repeats    bool            // overlook a repeat of the last reply; no run shows that it is printed only once
 	harmless   map[string]bool // the outlines of the lines without which some run is right
+	spelled    map[string]bool // the empty fields, such as "PENDING=none", that some run prints in the right form
 	// silentExit overlooks an exit status that follows all replies, without an error message.
 	silentExit bool
 	// usualErrors holds the outlines of standard error in the runs with all replies, if no run exits with status 0.
@@ -29,10 +31,12 @@ func ToleranceFor(runs []Run) Tolerance {
 	neverEndsWell := !slices.ContainsFunc(runs, func(r Run) bool { return !r.EndedBadly() })
 	t.unasked = !slices.ContainsFunc(runs, func(r Run) bool { return r.SkipsSomeCommand() })
 	t.repeats = !slices.ContainsFunc(runs, func(r Run) bool { return r.AnswersLastOnce() })
+	t.spelled = rightEmptyFields(runs)
 	for _, r := range runs {
-		if t.suspectsRule(r) {
+		if r.Output == nil || t.suspectsRule(r) {
 			continue
 		}
+		r.Output = r.Output.Without(t.suspectsState)
 		t.format = t.format || r.IsRewritten()
 		if !r.HasAllReplies() {
 			continue
@@ -48,6 +52,34 @@ func ToleranceFor(runs []Run) Tolerance {
 		}
 	}
 	return t
+}
+
+// rightEmptyFields returns the right forms of the malformed empty fields in the runs, and whether each is printed too.
+func rightEmptyFields(runs []Run) map[string]bool {
+	printed := map[string]bool{}
+	for _, r := range runs {
+		if r.Output == nil {
+			continue
+		}
+		for _, reply := range r.Output.Replies {
+			for _, fault := range reply.Faults {
+				if _, isKnown := printed[fault.Want]; !isKnown && fault.IsEmptyValue() {
+					printed[fault.Want] = slices.ContainsFunc(runs, func(r Run) bool { return r.printsWord(fault.Want) })
+				}
+			}
+		}
+	}
+	return printed
+}
+
+func (r *Run) printsWord(word string) bool {
+	return slices.ContainsFunc(r.Lines, func(line string) bool { return slices.Contains(strings.Fields(line), word) })
+}
+
+// suspectsState reports whether a field is empty because of the program's state, as when it lists the members of a
+// change that has none. A program that prints the right form elsewhere does not misspell it.
+func (t Tolerance) suspectsState(fault tolerant.Fault) bool {
+	return fault.IsEmptyValue() && t.spelled[fault.Want]
 }
 
 // suspectsRule reports whether the surplus replies of a run are no habit of the program, and so may be due to a rule.
@@ -130,7 +162,7 @@ func (t Tolerance) ApplyToLines(r Run) Run {
 	if r.Output == nil || t.suspectsRule(r) {
 		return r
 	}
-	r.Output = r.Output.Skipping(t.harmless)
+	r.Output = r.Output.Skipping(t.harmless).Without(t.suspectsState)
 	if !t.format && r.IsRewritten() || !t.extraLines && r.Output.Has(tolerant.ExtraLine) {
 		return r
 	}

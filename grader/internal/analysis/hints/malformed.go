@@ -147,6 +147,10 @@ func wrongFormat(r *trial.Run) (string, bool) {
 		return "the program prints a reply in the wrong format", true
 	}
 	printed, right := differingWords(cmp.Or(fault.Field, fault.Text), fault.Want)
+	// The value may be wrong as well as its form. The example then expects another value than that in right.
+	if d := r.FirstDiff; d != nil && d.Line == fault.Line && !strings.Contains(" "+d.Expected+" ", " "+right+" ") {
+		return "the program prints " + quotedLine(printed) + " in the wrong format", true
+	}
 	return "the program prints " + quotedLine(printed) + " instead of " + quotedLine(right), true
 }
 
