@@ -16,6 +16,8 @@ type Location struct {
 	// Message is the compiler's warning, the message of a run-time check that fails only in a debug
 	// build, [StackOverflow], the misspelled word, or what the line tests and which code belongs beside it.
 	Message string `json:"message,omitempty"`
+	// Warning is the compiler's warning about a line that has other evidence too.
+	Warning string `json:"warning,omitempty"`
 
 	// Fault is the key of the fault that this line belongs to, as in [Example], or "" if that is unknown.
 	Fault string `json:"fault,omitempty"`
@@ -86,7 +88,10 @@ const (
 	SubjectType        = "type"
 	SubjectValue       = "value"
 	SubjectDeclaration = "declaration"
-	SubjectExpression  = "expression" // any other text
+	SubjectElseRemoved = "else-removed" // an else if becomes an if
+	SubjectElseAdded   = "else-added"   // an if becomes an else if
+	SubjectSemicolon   = "semicolon"    // a stray one is removed
+	SubjectExpression  = "expression"   // any other text
 )
 
 // The kinds of evidence for a location, strongest first.

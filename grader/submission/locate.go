@@ -15,6 +15,7 @@ import (
 	"isrgrade/grader/internal/findings"
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/mistakesearch"
 	"isrgrade/grader/result"
 	"isrgrade/internal/debuglog"
 	"isrgrade/runner"
@@ -33,9 +34,10 @@ type located struct {
 
 // A lead is what the earlier steps know about a program, beyond its result.
 type lead struct {
-	isForOther bool            // see [mismatch]
-	tolerance  trial.Tolerance // see [locate.Goal]
-	passed     []string        // the cases that pass with that tolerance
+	isForOther bool                     // see [mismatch]
+	tolerance  trial.Tolerance          // see [locate.Goal]
+	passed     []string                 // the cases that pass with that tolerance
+	faults     mistakesearch.Hypothesis // see [locate.Goal.ExactFaults]
 }
 
 // locate finds the source lines at which the program is probably wrong. It does nothing unless the program failed
@@ -75,9 +77,8 @@ func (g Grader) locate(
 	}
 	search := g.findLines(budget, runners, searched, r, known)
 	search.OutOfTime = search.OutOfTime || errors.Is(budget.Err(), context.DeadlineExceeded)
-	// The warnings cost a build, and would only distract from an edit that makes every case pass.
-	if !g.looksOnlyForCrash(r, known) && !slices.ContainsFunc(search.Locations, result.Location.FixesAll) {
-		search.Locations = append(search.Locations, g.warningLocations(untilChanged, runners[0], searched, r)...)
+	if !g.looksOnlyForCrash(r, known) {
+		search.Locations = withWarnings(search.Locations, g.warningLocations(untilChanged, runners[0], searched, r))
 	}
 	if isDirect {
 		moveLocations(search.Locations, searched, prepared)
@@ -182,6 +183,22 @@ func (g Grader) faultExamples(r result.Result, skipOutput bool) (faults []findin
 		faults, traces = append(faults, f), append(traces, trace)
 	}
 	return faults, traces
+}
+
+// withWarnings adds each of the compiler's warnings to the location of its line. The other warnings become locations of
+// their own, unless they would only distract from an edit that makes every case pass.
+func withWarnings(locations, warnings []result.Location) []result.Location {
+	for _, warning := range warnings {
+		for i, l := range locations {
+			if l.Evidence != result.EvidenceWarning && l.File == warning.File && l.Line == warning.Line {
+				locations[i].Warning = cmp.Or(l.Warning, warning.Message)
+			}
+		}
+	}
+	if slices.ContainsFunc(locations, result.Location.FixesAll) {
+		return locations
+	}
+	return append(locations, warnings...)
 }
 
 // bestLocations returns the locations with the strongest evidence, each line once.

@@ -88,6 +88,7 @@ func (g Grader) editGoal(ctx context.Context, r result.Result, known lead) (loca
 		Suite: suite, Limits: g.Options.Limits, Strict: g.Options.Strict, AllowEdits: g.AllowEdits, CPU: g.editBudget(r),
 		Cases: append(traces, visible...), Stages: stagesInProgress(r, g.Suite.Len() < suite.Len()), Starter: g.Starter,
 		Brief: g.isBrief(), Tolerance: known.tolerance, OtherMistakes: suite.OtherMistakes(r),
+		ExactFaults: known.faults,
 	}
 	for i, c := range goal.Cases {
 		at := slices.IndexFunc(r.Cases, func(other result.CaseResult) bool { return !other.Hidden && other.Name == c.Name })

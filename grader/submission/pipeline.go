@@ -70,7 +70,8 @@ func (p *pipeline) steps(ctx context.Context, try attempt) (outcome, error) {
 	}
 	found.olderTools = p.olderToolNotes(ctx, found.diagnosis.Result, built.Prepared)
 	if err == nil {
-		known := lead{found.mismatch.isForOther, found.diagnosis.Tolerance, found.diagnosis.PassedWithTolerance}
+		d := &found.diagnosis
+		known := lead{found.mismatch.isForOther, d.Tolerance, d.PassedWithTolerance, d.ExactFaults()}
 		found.located, err = ran.grader.locate(ctx, p.runners, built.Prepared, p.assemble(found), known)
 	}
 	result := p.withAlternativeDoubts(ctx, p.assemble(found), choice)

@@ -46,6 +46,15 @@ func (c coverage) endsSearch() bool {
 	return c == byOutputFaults || c == bySize || c == byVaryingOutput
 }
 
+// ExactFaults returns the named faults if they reproduce every run, and do not depend on a hidden case. Otherwise it
+// returns nil.
+func (d *Diagnosis) ExactFaults() mistakesearch.Hypothesis {
+	if !d.coverage.isExact() || d.FailedHiddenCase() && !d.DiagnosedVisibleOnly {
+		return nil
+	}
+	return d.named
+}
+
 // caseNamed returns the result of a case that was run.
 func (d *Diagnosis) caseNamed(name string) *result.CaseResult {
 	return &d.Cases[slices.IndexFunc(d.Cases, func(c result.CaseResult) bool { return c.Name == name })]

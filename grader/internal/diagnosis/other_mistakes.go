@@ -123,6 +123,40 @@ func (x *Exercise) hides(entry int, named []result.Claim) func(*cases.Trace) boo
 	}
 }
 
+// HasNewFault reports whether the runs of an edited program are exactly those of a wrong rule that the program did not
+// have, beside some of its exact faults. An example of that rule alone cannot tell, since those faults may print the
+// same there. A rule without a name counts only beside several faults, where it may hide one of them.
+func (x *Exercise) HasNewFault(faults mistakesearch.Hypothesis, runs []trial.Run) bool {
+	engine := x.Engine()
+	reproduces := func(h mistakesearch.Hypothesis) bool {
+		differs := func(r trial.Run) bool { return !slices.Equal(engine.Lines(h, r.Trace), repliesOf(r)) }
+		return !slices.ContainsFunc(runs, differs)
+	}
+	subsets := []mistakesearch.Hypothesis{nil}
+	for _, fault := range faults {
+		for _, subset := range subsets {
+			subsets = append(subsets, subset.With(fault))
+		}
+	}
+	if slices.ContainsFunc(subsets, reproduces) {
+		return false
+	}
+	isWrongRule := func(e mistakesearch.Entry) bool { return !e.Nameless || e.IsDecoy && len(faults) > 1 }
+	for _, other := range engine.Mutations(isWrongRule) {
+		explains := func(kept mistakesearch.Hypothesis) bool {
+			return engine.Allows(kept, other.Entry) && reproduces(kept.With(other))
+		}
+		// A rule that the faults mask in every run may have been there all along.
+		wouldHaveShown := func(r trial.Run) bool {
+			return !slices.Equal(engine.Lines(faults.With(other), r.Trace), engine.Lines(faults, r.Trace))
+		}
+		if slices.ContainsFunc(subsets, explains) {
+			return engine.Allows(faults, other.Entry) && slices.ContainsFunc(runs, wouldHaveShown)
+		}
+	}
+	return false
+}
+
 // ShowsIn reports whether a program's output for the trace has the mistake. If that only changes some values, just
 // those are compared, so that another fault of the program does not hide it.
 func (m MistakeExample) ShowsIn(output []byte) bool { return m.agrees(output, m.wrong, m.right) }

@@ -44,6 +44,9 @@ func (n LocationNote) Intro() string {
 // quotes it. If the location has a Fix, a second note quotes the corrected line. The argument example is as for [LocationText].
 func LocationNotes(r result.Result, location result.Location, example string) []LocationNote {
 	text := LocationText(r, location, example)
+	if location.Warning != "" {
+		text += ". The compiler warns of this line (" + Clip(textfmt.Visible(location.Warning), MaxExcerpt) + ")"
+	}
 	if location.Source == "" {
 		return []LocationNote{{Text: text}}
 	}
@@ -133,6 +136,9 @@ func changeText(r result.Result, location result.Location) string {
 		result.SubjectType:        "Changing a type on %s",
 		result.SubjectValue:       "Changing a value on %s",
 		result.SubjectDeclaration: "Changing a declaration on %s",
+		result.SubjectElseRemoved: "Removing the else from the else-if on %s",
+		result.SubjectElseAdded:   "Turning the if on %s into an else-if",
+		result.SubjectSemicolon:   "Removing a semicolon on %s",
 		result.SubjectExpression:  "Changing an expression on %s",
 	}[cmp.Or(location.Change, location.Subject)], "Changing %s")
 	return fmt.Sprintf(change, lineText(r, location))

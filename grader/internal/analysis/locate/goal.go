@@ -7,6 +7,7 @@ import (
 	"isrgrade/grader"
 	"isrgrade/grader/internal/diagnosis"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/mistakesearch"
 	"isrgrade/grader/result"
 	"isrgrade/runner"
 )
@@ -46,6 +47,8 @@ type Goal struct {
 	Tolerance trial.Tolerance
 	// OtherMistakes has an example of each mistake that an edit must not bring in.
 	OtherMistakes []diagnosis.MistakeExample
+	// ExactFaults has the faults that reproduce all of the program's output, or is nil.
+	ExactFaults mistakesearch.Hypothesis
 	// Neighbor, if not nil, describes a finding that may be missing code.
 	Neighbor *Neighbor
 	// OutputFault is the kind of the program's first fault of output, if it has no other faults than such ones.
@@ -108,11 +111,14 @@ func (g Goal) isComplete(r run) bool { return r.endedWell || g.Tolerance.Overloo
 func (g Goal) passes(r run) bool { return g.isComplete(r) && g.firstDifference(r) == nil }
 
 // firstDifference returns where the output of a run on one of g.Cases goes wrong, or nil.
-func (g Goal) firstDifference(r run) *trial.Difference {
+func (g Goal) firstDifference(r run) *trial.Difference { return g.judged(r).FirstDiff }
+
+// judged compares a run on one of g.Cases with the expected output, apart from the program's faults of output.
+func (g Goal) judged(r run) trial.Run {
 	c := g.Cases[r.trace]
 	judged := trial.Run{Case: c}
 	judged.Judge(r.output, g.Strict || c.Public)
-	return g.Tolerance.ApplyToLines(judged).FirstDiff
+	return g.Tolerance.ApplyToLines(judged)
 }
 
 // targetCases returns the indices of the traces of the targets.

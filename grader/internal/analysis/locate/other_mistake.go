@@ -3,6 +3,8 @@ package locate
 import (
 	"context"
 	"slices"
+
+	"isrgrade/grader/internal/trial"
 )
 
 // bringsMistake reports whether the edited program may make a known mistake that the unedited one does not. Such an edit
@@ -10,6 +12,9 @@ import (
 func (s *search) bringsMistake(ctx context.Context, c candidate) (bool, error) {
 	if c.level == passesAll || len(s.OtherMistakes) == 0 {
 		return false, nil
+	}
+	if hasNew, err := s.hasNewFault(ctx, c); hasNew || err != nil {
+		return hasNew, err
 	}
 	first := len(s.all) - len(s.OtherMistakes)
 	shows := func(r run) bool { return s.OtherMistakes[r.trace-first].ShowsIn(r.output) }
@@ -38,4 +43,17 @@ func (s *search) bringsMistake(ctx context.Context, c candidate) (bool, error) {
 		return !s.isComplete(r) || !s.OtherMistakes[r.trace-first].IsNewIn(outputs[r.trace], r.output)
 	})
 	return newlyMade != noTrace, err
+}
+
+// hasNewFault reports whether the edited program is exactly one with another fault than the unedited one has.
+func (s *search) hasNewFault(ctx context.Context, c candidate) (bool, error) {
+	if s.ExactFaults == nil {
+		return false, nil
+	}
+	var runs []trial.Run
+	crashed, err := s.source.firstRejected(ctx, c.edits, quickRun, slices.Concat(s.Failed, s.Passed), func(r run) bool {
+		runs = append(runs, s.judged(r))
+		return s.isComplete(r)
+	})
+	return err == nil && crashed == noTrace && s.Suite.HasNewFault(s.ExactFaults, runs), err
 }

@@ -32,6 +32,12 @@ func subjectOf(before, after string) string {
 	both := old + " " + added
 	isName := func(text string) bool { return name.MatchString(text) && !otherKeyword.MatchString(text) }
 	switch {
+	case old == "else" && (added == "" || added == ";"), old == "elif" && added == "if":
+		return result.SubjectElseRemoved
+	case old == "" && added == "else", old == "if" && added == "elif":
+		return result.SubjectElseAdded
+	case old == ";" && added == "":
+		return result.SubjectSemicolon
 	case comparisonOperator.MatchString(old) && comparisonOperator.MatchString(added), comparisonCall.MatchString(added):
 		return result.SubjectComparison
 	case len(largestValue.FindAllString(after, -1)) > len(largestValue.FindAllString(before, -1)):
@@ -79,7 +85,7 @@ func endsInHead(tokens []string, keywords ...string) bool {
 	head, depth := tokens[at+1:], 0
 	for _, t := range head {
 		depth += strings.Count("([", t) - strings.Count(")]", t)
-		if depth <= 0 && (t == "{" || t == ":" || t == ")" && head[0] == "(") {
+		if depth < 0 || depth == 0 && (t == "{" || t == "else" || t == ":" || t == ")" && head[0] == "(") {
 			return false
 		}
 	}
