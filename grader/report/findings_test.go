@@ -150,10 +150,10 @@ func TestTheEarliestBrokenRuleIsTaughtAndTheOthersAreListed(t *testing.T) {
 	r := withBrokenRules()
 	r.Locations = []result.Location{{File: "main.py", Line: 9, Evidence: result.EvidenceWarning, Source: "x", Message: "odd", Fault: "rule-hw-waits"}}
 	text := textOf(t, r, report.TextOptions{})
-	wantParts(t, sectionOf(text, "the HW waits (hw-waits)"), "It raised the HW to 7.", "rule      The HW waits.",
+	wantParts(t, sectionOf(text, "the HW waits (breaks the rule hw-waits)"), "It raised the HW to 7.", "rule      The HW waits.",
 		"HW=7", "9 | x")
 	wantParts(t, sectionOf(text, "Summary"), "(shrink-at-limit, likely)", "--verbose shows the inputs")
-	wantParts(t, sectionOf(text, "Summary"), "the HW waits (hw-waits)", "Where to look: main.py:9")
+	wantParts(t, sectionOf(text, "Summary"), "the HW waits (breaks the rule", "hw-waits)", "Where to look: main.py:9")
 	if strings.Count(text, "REPLICAS") != 1 || strings.Contains(text, "unexplained") ||
 		strings.Contains(text, "held") || strings.Contains(text, "stays-at-limit") {
 		t.Errorf("want one rule taught, and nothing on the method:\n%s", text)
@@ -179,7 +179,7 @@ func TestADescribedCauseComesBeforeItsRule(t *testing.T) {
 func TestAClassCountsTheFaultsThatTheStudentsSee(t *testing.T) {
 	named, nameless := withBrokenRules(), withBrokenRules()
 	nameless.Mistakes = nil
-	wantParts(t, textOf(t, named, report.TextOptions{}), "(hw-waits)", named.Mistakes[0].ID)
+	wantParts(t, textOf(t, named, report.TextOptions{}), "hw-waits)", named.Mistakes[0].ID)
 	wantParts(t, indexOf(t, named), "breaks the rule that the HW waits", named.Mistakes[0].ID)
 	if page := indexOf(t, nameless); strings.Contains(page, "hw-waits") || strings.Contains(page, "stays-at-limit") {
 		t.Error("the class page uses the id of a rule as a label")

@@ -32,11 +32,11 @@ type Difference struct {
 type Note struct {
 	Step int // the position of the command in the trace, from 1
 	Text string
-	// IsDeciding marks the note on the command at which a named mistake acts, or else on the last unusual command
-	// before the wrong reply. A short report always shows it.
+	// IsDeciding marks the notes on the command at which a named fault acts, and on the last earlier command that leads
+	// to the wrong value. A short report always shows them.
 	IsDeciding bool
-	// IsReason marks the notes on the last command that changes the state before the wrong value. A short report always
-	// shows them too.
+	// IsReason marks the notes on the last command that changes the state before the wrong value, and the last note
+	// on that value. A short report always shows them too.
 	IsReason bool `json:",omitempty"`
 }
 

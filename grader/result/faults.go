@@ -18,6 +18,9 @@ const (
 	FaultSize        = "size"        // the [Finding] that the program fails beyond some size
 )
 
+// FaultFurther begins the id of a [Finding] on wrong replies of another kind than any other fault shows.
+const FaultFurther = "further-"
+
 // BehaviorKey returns the key of the i'th element of [Diagnosis.Behavior].
 func BehaviorKey(i int) string { return "behavior-" + strconv.Itoa(i+1) }
 

@@ -1,6 +1,7 @@
 package failover
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
@@ -31,11 +32,14 @@ func (x *explainer) addLine(format string, values ...any) {
 	x.lines = append(x.lines, reference.Notef(format, values...))
 }
 
-// about calls explain, and marks its notes as about one topic and about the broker that the command names.
+// about calls explain, and marks its notes as about one topic and about the broker that the command names. A note
+// that already has a topic keeps it.
 func (x *explainer) about(topic reference.Topic, explain func()) {
 	first := len(x.lines)
 	explain()
-	reference.AboutBroker(topic, x.id(x.command.Broker), x.lines[first:])
+	for i := first; i < len(x.lines); i++ {
+		reference.AboutBroker(cmp.Or(x.lines[i].Topic, topic), x.id(x.command.Broker), x.lines[i:i+1])
+	}
 }
 
 func (x *explainer) explain() {
@@ -94,7 +98,7 @@ func (x *explainer) explainFetch() {
 	if diverges {
 		return
 	}
-	x.about(reference.LogTopic, x.explainRecords)
+	x.about(reference.ReplyHWTopic, x.explainRecords)
 	x.about(reference.JoinTopic, x.explainJoin)
 	x.explainHW()
 	x.about(reference.HWTopic, x.explainFollowerHW)
@@ -133,7 +137,7 @@ func (x *explainer) explainTruncation(leaderEnd EpochEnd) {
 		x.addLine("broker %d has no epoch %d: it cuts to offset %d, where its epoch %d ends", id, leaderEnd.Epoch, after.LEO(), ownEnd.Epoch)
 	}
 	if after.HW < before.HW {
-		x.addLine("broker %d's HW falls from %d to %d, the end of its log", id, before.HW, after.HW)
+		x.addHWLine("broker %d's HW falls from %d to %d, the end of its log", id, before.HW, after.HW)
 	}
 	x.addLine("nothing is copied, and leader %d does not count this fetch", x.leaderID())
 }

@@ -44,7 +44,7 @@ func (x *explainer) explainLostTail() {
 	}
 	x.addLine("it loses %s from its log: its LEO is now %d", x.recordsOf(lost), before.LEO()-len(lost))
 	if after.HW < before.HW {
-		x.addLine("its HW falls from %d to %d, the end of its log", before.HW, after.HW)
+		x.addHWLine("its HW falls from %d to %d, the end of its log", before.HW, after.HW)
 	}
 }
 

@@ -210,6 +210,9 @@ func (x explainer) explainShrink() []reference.Note {
 		note := []reference.Note{x.explainLag(follower)}
 		lines = append(lines, reference.AboutBroker(reference.ShrinkTopic, x.id(follower), note)...)
 	}
+	if lines == nil {
+		return linef("the ISR has no follower, so CHECK changes nothing, not even the HW")
+	}
 	if late && hasCancelledRequest(s) {
 		lines = append(lines, reference.Notef("an older request to the controller is unanswered: no new one is sent"))
 	} else if late {

@@ -66,7 +66,7 @@ func TestAnExampleWithoutAMistakeKeepsTheNoteOnItsLastEvent(t *testing.T) {
 		}
 		last := len(trace.Steps)
 		example := &result.Counterexample{Difference: &result.Difference{Step: last}}
-		markLastEvent(trace, example)
+		markNote(trace, example, lastCause(trace, example))
 		notes := example.Notes
 		if len(notes) != 1 || !notes[0].IsDeciding || notes[0].Step != last-1 ||
 			!strings.Contains(notes[0].Text, test.note) {

@@ -23,6 +23,9 @@ func samplePrograms() map[string]program {
 		"right":    programOf(rulesWith()),
 		"mistaken": programOf(rulesWith("shrink-at-limit")),
 		"unknown":  programOf(wrongWhen(rulesWith("hw-decreases"), func(_ *isr.Config, s *isr.State) bool { return s.HW > 3 })),
+		"garbled": func(trace *cases.Trace) []string { // it breaks no rule on the short traces
+			return replaced(programOf(rulesWith())(trace), `^(t=\d{5,}) `, "${1}0 ")
+		},
 		"crashing": func(*cases.Trace) []string { return nil },
 		"hanging":  func(*cases.Trace) []string { return []string{hangs} },
 		"chatty":   func(trace *cases.Trace) []string { return append(programOf(rulesWith())(trace), "debug: done") },

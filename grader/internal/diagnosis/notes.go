@@ -47,6 +47,9 @@ func leadingNotes(trace *cases.Trace, d *result.Difference) (notes []result.Note
 			notes = append(notes, result.Note{Step: note.step, Text: note.String(), IsReason: note.step == lastChange})
 		}
 	}
+	if len(notes) > 0 {
+		notes[len(notes)-1].IsReason = true
+	}
 	return notes
 }
 
@@ -87,9 +90,11 @@ func wrongValueOf(model *reference.Model, d result.Difference) wrongValue {
 		case value.Arg.Kind == reference.Brokers && d.Kind != result.DifferenceValue:
 			wrong.topic = reference.ShrinkTopic
 		case value.Name != d.Field:
-		case value.Arg.Kind == reference.Brokers && i < len(printed.Values):
+		case value.Arg.Kind == reference.Brokers:
 			wrong.topic = reference.ShrinkTopic
-			wrong.brokers = inOnlyOne(strings.Split(value.Text, ","), strings.Split(printed.Values[i].Text, ","))
+			if i < len(printed.Values) {
+				wrong.brokers = inOnlyOne(strings.Split(value.Text, ","), strings.Split(printed.Values[i].Text, ","))
+			}
 		case value.Name == reference.LabelHW:
 			wrong.topic = reference.HWTopic
 		case value.Name == reference.LabelWrites:
@@ -135,7 +140,9 @@ func (w wrongValue) followsFrom(note stepNote) bool {
 	case reference.WritesTopic:
 		return w.topic == note.Topic && isLast
 	case reference.ReplyHWTopic:
-		return w.topic == reference.HWTopic && isLast
+		// A follower takes its own HW and its records from the replies to its fetches.
+		isOfFollower := w.topic != reference.ShrinkTopic && slices.Contains(w.brokers, note.Broker)
+		return isOfFollower || w.topic == reference.HWTopic && isLast
 	}
 	return note.isImportant || w.topic == reference.OtherTopic && isLast
 }

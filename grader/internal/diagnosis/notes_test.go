@@ -18,7 +18,7 @@ func TestOnlyTheNotesThatLeadToTheWrongValueAreKept(t *testing.T) {
 		t.Fatal(err)
 	}
 	var (
-		grows    = result.Note{Step: 1, Text: "leader LEO = 3"}
+		grows    = result.Note{Step: 1, IsReason: true, Text: "leader LEO = 3"}
 		caughtUp = result.Note{Step: 2, Text: "broker 6: LEO 3 >= leader's 3, caught up at t=100"}
 		stays    = result.Note{Step: 3, IsReason: true, Text: "broker 6: 300 - 100 = 200 <= 250, it stays"}
 		leaves   = result.Note{Step: 3, IsReason: true, Text: "300 - 0 = 300 > 250: broker 7 leaves the ISR"}

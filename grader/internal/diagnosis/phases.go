@@ -163,6 +163,9 @@ func (s *subject) finishExamples(ctx context.Context, d *Diagnosis) (err error) 
 	if err := s.checkExamples(ctx, d); err != nil { // no later analysis may name a mistake or replace its example
 		return err
 	}
+	if err := s.addFurtherFailures(ctx, d); err != nil {
+		return err
+	}
 	if err := s.markDecidingNotes(d); err != nil {
 		return err
 	}

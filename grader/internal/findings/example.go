@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"strings"
 
-	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
 	"isrgrade/internal/lists"
@@ -110,19 +109,17 @@ func exampleOfTrace(c *result.Counterexample) *Example {
 	if e.Step > 0 {
 		e.Wrong = header + e.Step - 1
 	}
-	// Add the reference's explanations only if the program's replies had the right values up to the line in question. After
-	// an earlier wrong reply, the program's state differs from the one that the explanations describe.
-	if before := c.Line - 1; e.Wrong >= 0 && before <= len(c.Actual) && slices.EqualFunc(c.Expected[:before], c.Actual[:before], haveSameValues) {
-		e.setReasons(c.Reasoning, len(e.Input)-1)
-		e.setNotes(c.Notes, header)
-		maps.DeleteFunc(e.Reasons, func(i int, _ []string) bool {
-			step := i - header + 1
-			isImportant := i == e.Wrong || slices.Contains(c.Changes, step)
-			return !isImportant && slices.Contains(answered, i)
-		})
+	if e.Wrong < 0 {
 		return e
 	}
-	e.setNotes(lists.Filter(c.Notes, func(note result.Note) bool { return note.IsDeciding }), header)
+	e.setReasons(c.Reasoning, len(e.Input)-1)
+	e.setNotes(c.Notes, header)
+	maps.DeleteFunc(e.Reasons, func(i int, _ []string) bool {
+		step := i - header + 1
+		hasNote := slices.ContainsFunc(e.Notes, func(note InputNote) bool { return note.Index == i && note.IsRequired })
+		isImportant := i == e.Wrong || hasNote || slices.Contains(c.Changes, step)
+		return !isImportant && slices.Contains(answered, i)
+	})
 	return e
 }
 
@@ -133,10 +130,6 @@ func exampleOfCrash(c *result.Counterexample) *Example {
 	e.setReasons(c.Reasoning, e.Wrong)
 	e.setNotes(c.Notes, len(input)-c.Commands)
 	return e
-}
-
-func haveSameValues(expected, actual string) bool {
-	return len(trial.DifferingFields(expected, actual)) == 0
 }
 
 // ExampleOfCase converts a failed case to an Example. It returns nil if c is nil. Otherwise c.Evidence must be set.

@@ -141,6 +141,12 @@ func (f Finding) IsUnfinishedStage() bool {
 	return f.Is(NextStage, Unwritten) || f.Kind == Crash && f.isUnwritten
 }
 
+// HasWrongState reports whether the finding has a visible example on which a variable of the program goes wrong.
+func (f Finding) HasWrongState() bool {
+	isVisible := f.Example != nil && (f.Example.Case == nil || !f.Example.Case.Hidden)
+	return isVisible && f.Is(NextStage, Mistake, Behavior, Rule, Analysis, Unexplained)
+}
+
 // Alarm reports whether a format should highlight the finding.
 func (f Finding) Alarm() bool { return f.Is(JudgeError, Flaky) || f.Kind == Build && f.Quotes != nil }
 
@@ -160,6 +166,8 @@ func (f Finding) withName(title string) string {
 	switch {
 	case f.Likely:
 		return title + " (" + f.Name + ", likely)"
+	case f.Kind == Rule: // the id says what is right, and the title what is wrong
+		return title + " (breaks the rule " + f.Name + ")"
 	case f.Name != "":
 		return title + " (" + f.Name + ")"
 	}

@@ -24,7 +24,7 @@ func List(r result.Result) []Finding {
 	}
 	b := builder{Result: r}
 	all := slices.Concat(b.judgeError(), b.flaky(), b.hintsAndCrash(), b.wrongRules(), b.analyses())
-	all = b.withUnexplained(b.withNextStage(all))
+	all = b.withFurtherFailures(b.withUnexplained(b.withNextStage(all)))
 	all = b.inOrder(all)
 	b.markSymptoms(all)
 	b.describeLocations(all)

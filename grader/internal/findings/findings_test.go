@@ -63,22 +63,22 @@ func TestAnEditSaysNothingOfAHiddenCase(t *testing.T) {
 	r := withRules("a", "b")
 	r.Locations = []result.Location{{Evidence: result.EvidenceEdit, Fault: "rule-a"}}
 	r.Cases = []result.CaseResult{{Hidden: true, Verdict: result.WrongAnswer}}
-	wantHeadings(t, r, false, "(a)", "(b)")
+	wantHeadings(t, r, false, "(breaks the rule a)", "(breaks the rule b)")
 }
 
 func TestACauseTakesThePlaceOfItsRulesAndAnotherFaultStays(t *testing.T) {
 	r := withRules("a", "b", "c")
 	r.Behavior = []result.Behavior{{Does: "it forgot"}}
 	r.Rules[1].Faults, r.Rules[2].Faults = []string{"behavior-1"}, []string{"behavior-1"}
-	wantHeadings(t, r, false, "it forgot", "(a)")
-	wantHeadings(t, r, true, "it forgot", "(a)")
+	wantHeadings(t, r, false, "it forgot", "(breaks the rule a)")
+	wantHeadings(t, r, true, "it forgot", "(breaks the rule a)")
 }
 
 func TestALikelyMistakeIsOneFinding(t *testing.T) {
 	r := withRules("a", "b", "c")
 	r.Mistakes = []result.Claim{{ID: "slip"}}
 	r.Rules[0].Faults, r.Rules[1].Faults = []string{"slip"}, []string{"slip"}
-	wantHeadings(t, r, false, "(slip, likely)", "(c)")
+	wantHeadings(t, r, false, "(slip, likely)", "(breaks the rule c)")
 }
 
 func TestRulesOnOneFieldAreOneFinding(t *testing.T) {
@@ -86,8 +86,8 @@ func TestRulesOnOneFieldAreOneFinding(t *testing.T) {
 	for i, field := range []string{"ISR", "WRITES", "ISR"} {
 		r.Rules[i].Counterexample.Field = field
 	}
-	wantHeadings(t, r, false, "(a)", "(b)")
-	wantHeadings(t, r, true, "(a)", "(b)", "(c)")
+	wantHeadings(t, r, false, "(breaks the rule a)", "(breaks the rule b)")
+	wantHeadings(t, r, true, "(breaks the rule a)", "(breaks the rule b)", "(breaks the rule c)")
 }
 
 func TestAnEditClaimsOnlyTheExampleThatIsShown(t *testing.T) {
@@ -104,8 +104,8 @@ func TestACrashIsNotBlamedOnTheLineOfAnotherFault(t *testing.T) {
 	r := withRules("a")
 	r.Cases = []result.CaseResult{{Stage: "1-log", Verdict: result.RunTimeError, Evidence: &result.Evidence{}}}
 	r.Locations = []result.Location{{File: "f", Line: 43, Evidence: result.EvidenceEdit, Fault: "rule-a", Scope: &result.FixScope{}}}
-	all := wantHeadings(t, r, false, "crashes", "(a)")
-	want := "Fix later: " + all[1].Title + " (a), perhaps at f:43"
+	all := wantHeadings(t, r, false, "crashes", "(breaks the rule a)")
+	want := "Fix later: " + all[1].Title + " (breaks the rule a), perhaps at f:43"
 	if got := LaterPlace(all); len(all[0].Lines) > 0 || got != want {
 		t.Errorf("the crash has the lines %v, and the summary %q", all[0].Lines, got)
 	}
@@ -122,8 +122,8 @@ func TestAnEditThatOnlyMendsALaterRuleOrALikelyMistakeIsASuspicion(t *testing.T)
 		want   string
 	}{
 		{"rule-a", nil, "Where it is wrong: f:7"},
-		{"rule-b", nil, "(b), perhaps at f:7"},
-		{"rule-b", []string{"3-shrink"}, "(b), at f:7"},
+		{"rule-b", nil, "(breaks the rule b), perhaps at f:7"},
+		{"rule-b", []string{"3-shrink"}, "(breaks the rule b), at f:7"},
 		{"guess", nil, "(guess, likely), perhaps at f:7"},
 		{"guess", []string{"3-shrink"}, "(guess, likely), at f:7"},
 		{"sure", nil, "(sure), at f:7"},
@@ -193,10 +193,10 @@ func TestAFaultInAStageIsNotDescribedByTheStagesTitle(t *testing.T) {
 func TestARepeatedBrokerIsReportedOnce(t *testing.T) {
 	r := withRules("members")
 	r.Hints = result.HintList{{Kind: result.HintRepeatedBroker, Problem: "the field ISR" + result.RepeatsBroker}}
-	wantHeadings(t, r, false, "(members)")
+	wantHeadings(t, r, false, "(breaks the rule members)")
 	r.Hints[0].Title, r.Hints[0].FixFirst = "a broker that is listed twice", true
-	wantHeadings(t, r, false, "(members)")
-	wantHeadings(t, r, true, "listed twice", "(members)")
+	wantHeadings(t, r, false, "(breaks the rule members)")
+	wantHeadings(t, r, true, "listed twice", "(breaks the rule members)")
 }
 
 func TestALineStandsOnlyUnderTheExampleThatItsEditCorrects(t *testing.T) {
@@ -238,14 +238,14 @@ func TestTheSummaryOfACrashHasItsError(t *testing.T) {
 func TestAFaultOfTheEarliestStageComesBeforeAStub(t *testing.T) {
 	r := crashingIn(withRules("a"), "5-rejoin", "NotImplementedError")
 	r.NextStage = "3-shrink"
-	wantHeadings(t, r, true, "(a)", "not written yet")
-	wantHeadings(t, r, false, "(a)", "5-rejoin is missing")
+	wantHeadings(t, r, true, "(breaks the rule a)", "not written yet")
+	wantHeadings(t, r, false, "(breaks the rule a)", "5-rejoin is missing")
 }
 
 func TestAWrongReplyComesBeforeTheStubThatFollowsIt(t *testing.T) {
 	r := crashingIn(withRules("a"), "1-log", "NotImplementedError")
 	r.Crash = &result.Crash{Case: "c", AfterWrongReply: true}
-	wantHeadings(t, r, false, "(a)", "not written yet")
+	wantHeadings(t, r, false, "(breaks the rule a)", "not written yet")
 }
 
 func TestAllHintsOnOneEndingAreOneFinding(t *testing.T) {
@@ -304,11 +304,11 @@ func TestTheDecidingNoteIsAlwaysAmongTheMainOnes(t *testing.T) {
 			t.Errorf("with room for %d, got %q, want %q", limit, got, want)
 		}
 	}
-	// Another fault has made an earlier reply wrong, so the other notes may not describe the program's state.
+	// Another fault has made an earlier reply wrong, but the notes still explain the expected one.
 	c.Line = 2
 	c.Trace += "> " + rightReply + "\n"
 	c.Expected = append(c.Expected, rightReply)
-	if got := texts(9); got != "b" {
+	if got := texts(9); got != "abcd" {
 		t.Errorf("after a wrong reply, got %q", got)
 	}
 }

@@ -160,6 +160,9 @@ func (b builder) analyses() (all []Finding) {
 			Does:    found.Text,
 			notes:   []string{found.Title},
 		}
+		if strings.HasPrefix(found.ID, result.FaultFurther) {
+			continue // see [builder.withFurtherFailures]
+		}
 		if found.ID == result.FaultSize {
 			f = b.asSizeFinding(f)
 		}

@@ -8,6 +8,7 @@ import (
 
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
+	"isrgrade/internal/suggest"
 	"isrgrade/internal/textfmt"
 )
 
@@ -15,7 +16,7 @@ import (
 type Summary struct {
 	// Next says what to fix first, or that nothing is left to fix.
 	Next string
-	// Places names the source lines of the finding to fix first.
+	// Places names the source lines of the finding to fix first, or says how to find an input for it.
 	Places []string
 	// Later has an entry for each further finding, with its name and its line.
 	Later []string
@@ -46,6 +47,10 @@ func Summarize(r result.Result, all []Finding, praise string) Summary {
 			s.Places = append(s.Places, place.String())
 		}
 	}
+	if failsOnlyUnseen(r, all) {
+		command := suggest.Example("check --track %s --random 200 FILE", r.Track)
+		s.Places = append(s.Places, "To find an input that fails, try random cases: "+command)
+	}
 	switch {
 	case wording.IsAbsent(r):
 		s.Next = "There is no submission. Your instructor has set the points."
@@ -71,6 +76,12 @@ func Summarize(r result.Result, all []Finding, praise string) Summary {
 		s.Next, s.Done = "Every case that was run passed.", true
 	}
 	return s
+}
+
+// failsOnlyUnseen reports whether a program fails only hidden cases, and the first finding has no input to try.
+func failsOnlyUnseen(r result.Result, all []Finding) bool {
+	hasInput := len(all) > 0 && all[0].Example != nil && len(all[0].Example.Input) > 0
+	return !hasInput && r.FailedHiddenCase() && result.WithoutHiddenCases(r).Verdict == result.Accepted
 }
 
 // completeStages returns a sentence such as "2 stages are complete. ", which counts the stages before the first one that

@@ -73,16 +73,34 @@ func (b builder) withUnexplained(others []Finding) []Finding {
 	return append(others, f)
 }
 
+// withFurtherFailures appends the kinds of wrong replies that no other finding shows.
+func (b builder) withFurtherFailures(all []Finding) []Finding {
+	for _, found := range b.Findings {
+		isSame := func(f Finding) bool { return f.Title == found.Title }
+		isNew := !slices.ContainsFunc(all, isSame) && !slices.ContainsFunc(all, b.spoilsReplies)
+		if strings.HasPrefix(found.ID, result.FaultFurther) && isNew {
+			all = append(all, Finding{
+				Kind: Unexplained, Key: found.ID, Title: found.Title, rank: unexplained,
+				Example: exampleOfTrace(found.Counterexample),
+				Text:    NoteLabel.of("This may be another fault, or follow from an earlier one"),
+			})
+		}
+	}
+	return all
+}
+
+// spoilsReplies reports whether a finding is a hint that the diagnosis could not overlook. It accounts for the lines
+// that the diagnosis found wrong.
+func (b builder) spoilsReplies(f Finding) bool {
+	return f.Is(Output, Hint) && f.Key != result.FaultCrash && !f.IsAmong(b.Hints.Overlookable())
+}
+
 // isUnprintedKind reports whether the finding says only that the program never prints a kind of line.
 func (f Finding) isUnprintedKind() bool { return f.Kind == Analysis && f.lacksUnprintedLine() }
 
 // hasUnexplained reports whether the program may have a fault besides the given ones.
 func (b builder) hasUnexplained(others []Finding) bool {
 	hasExample := func(f Finding) bool { return f.Example != nil }
-	// A hint that the diagnosis could not overlook accounts for the lines that it found wrong.
-	spoilsReplies := func(f Finding) bool {
-		return f.Is(Output, Hint) && f.Key != result.FaultCrash && !f.IsAmong(b.Hints.Overlookable())
-	}
 	switch {
 	case b.Verdict == result.Accepted || b.Step != nil || b.Flaky != nil:
 		return false
@@ -94,10 +112,10 @@ func (b builder) hasUnexplained(others []Finding) bool {
 	case !slices.ContainsFunc(others, hasExample) || b.precedesAll(others):
 		return true
 	case len(OfKind(others, Mistake, Behavior)) > 0:
-		return b.Remaining != nil && !slices.ContainsFunc(others, spoilsReplies)
+		return b.Remaining != nil && !slices.ContainsFunc(others, b.spoilsReplies)
 	}
 	isWrongReply := b.Remaining != nil || b.Crash != nil && b.Crash.AfterWrongReply
-	return isWrongReply && b.trace(result.FaultUnexplained) != nil && !slices.ContainsFunc(others, spoilsReplies) &&
+	return isWrongReply && b.trace(result.FaultUnexplained) != nil && !slices.ContainsFunc(others, b.spoilsReplies) &&
 		!slices.ContainsFunc(OfKind(others, Analysis), func(f Finding) bool { return f.rank != largeInput })
 }
 

@@ -17,7 +17,9 @@ type Options struct {
 // A CheckCommand is a command line of "isrgrade check". Its words are quoted for the user's shell.
 type CheckCommand struct {
 	TrackArgs []string // the flag --track with its value, if the command needs it
-	Args      []string // the other flags, and the program
+	// ExerciseArgs has those of Args that describe the exercise, and that other commands take too.
+	ExerciseArgs []string
+	Args         []string // the other flags, and the program
 }
 
 // String returns the whole command line, or "" if c is nil.

@@ -76,11 +76,29 @@ func fileCommand(result result.Result, input []string, options Options) string {
 	case suggest.UsesPowerShell():
 		return powerShellPipe(result.Compile, result.Run, "Get-Content -LiteralPath "+suggest.PowerShellString(file))
 	}
-	word := suggest.ShellWord(file)
+	return JoinWith(" && ", shellLine(result.Compile), shellLine(result.Run)+" < "+fileWord(file))
+}
+
+// fileWord quotes the path of a saved input, and leaves its "~/" to the shell.
+func fileWord(file string) string {
 	if inHome, found := strings.CutPrefix(file, "~/"); found {
-		word = "~/" + suggest.ShellWord(inHome)
+		return "~/" + suggest.ShellWord(inHome)
 	}
-	return JoinWith(" && ", shellLine(result.Compile), shellLine(result.Run)+" < "+word)
+	return suggest.ShellWord(file)
+}
+
+// StateCommand returns the command that prints a right program's variables for an input, or "" if the input cannot be
+// saved.
+func StateCommand(r result.Result, input []string, options Options) string {
+	file := SavedInput(input, options)
+	if file == "" || options.Command == nil {
+		return ""
+	}
+	args := strings.Join(slices.Concat(options.Command.TrackArgs, options.Command.ExerciseArgs), " ")
+	if r.DialectFile == "" && !slices.Contains(options.Command.ExerciseArgs, "--dialect") {
+		args = strings.TrimSpace(dialectFlag(r) + args) // the check may have recognized the dialect by itself
+	}
+	return suggest.Command("explain %s --state %s", suggest.Quoted(args), suggest.Quoted(fileWord(file)))
 }
 
 func inlineCommand(result result.Result, input []string) string {

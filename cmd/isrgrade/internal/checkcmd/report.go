@@ -163,10 +163,12 @@ func saveInput(input string) string {
 // replay one case.
 func replayCommand(c *console.Console, ctx *cli.Context, settings checkSettings) report.CheckCommand {
 	words := cmdflag.Given(ctx, "config")
-	for _, name := range []string{"dialect", "cases"} {
-		if value := ctx.String(name); value != "" {
-			words = append(words, "--"+name, value)
-		}
+	if dialect := ctx.String("dialect"); dialect != "" {
+		words = append(words, "--dialect", dialect)
+	}
+	exerciseArgs := suggest.ShellWords(words)
+	if cases := ctx.String("cases"); cases != "" {
+		words = append(words, "--cases", cases)
 	}
 	for _, path := range ctx.StringSlice("allow-read") {
 		words = append(words, "--allow-read", path)
@@ -189,8 +191,9 @@ func replayCommand(c *console.Console, ctx *cli.Context, settings checkSettings)
 		words = append(words, settings.program.Path)
 	}
 	return report.CheckCommand{
-		TrackArgs: suggest.ShellWords(cmdflag.TrackArgs(settings.config)),
-		Args:      suggest.ShellWords(slices.Concat(words, ctx.Args().Slice())),
+		TrackArgs:    suggest.ShellWords(cmdflag.TrackArgs(settings.config)),
+		ExerciseArgs: exerciseArgs,
+		Args:         suggest.ShellWords(slices.Concat(words, ctx.Args().Slice())),
 	}
 }
 

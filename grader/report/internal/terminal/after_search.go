@@ -16,7 +16,7 @@ const rowsOfSearch = 4
 // WriteBeforeSearch writes the findings and the summary of a result whose search for the faulty line is still running.
 // It leaves room on the screen for [WriteAfterSearch].
 func WriteBeforeSearch(w io.Writer, early result.Result, options TextOptions) error {
-	p := newPrinter(early, options, maxRows-rowsOfSearch)
+	p := newPrinter(early, options, true /* isEarly */)
 	_, err := io.WriteString(w, p.text(p.body, p.summary))
 	return err
 }
@@ -24,7 +24,7 @@ func WriteBeforeSearch(w io.Writer, early result.Result, options TextOptions) er
 // WriteAfterSearch writes what the search has added in the result r to the result early, whose report is complete. The
 // argument wasStopped says that the user has ended the search.
 func WriteAfterSearch(w io.Writer, early, r result.Result, wasStopped bool, options TextOptions) error {
-	p := newPrinter(r, options, maxRows)
+	p := newPrinter(r, options, false /* isEarly */)
 	found := findings.FoundBySearch(textfmt.MapStrings(early, textfmt.VisibleLines), p.result)
 	for i, f := range found.Findings {
 		if len(f.Lines) > 0 {
@@ -39,7 +39,9 @@ func WriteAfterSearch(w io.Writer, early, r result.Result, wasStopped bool, opti
 	case ending == "" && !hasLine:
 		ending = "The search found no line to point to."
 	}
-	p.paragraphs(wording.NonEmpty(append(found.Remarks, ending)...))
+	remarks := wording.NonEmpty(append(found.Remarks, ending)...)
+	p.paragraphs(remarks)
+	p.howToFindLine(found.Findings, len(remarks) > 0)
 	_, err := io.WriteString(w, p.String())
 	return err
 }

@@ -49,9 +49,32 @@ func (p *printer) findings() {
 		p.failedCases(written)
 	}
 	p.paragraphs(p.report.Remarks)
+	if !p.isEarly {
+		p.howToFindLine(p.report.Findings, len(p.report.Remarks) > 0)
+	}
 	if p.options.Verbose && strings.Count(p.String()[endOfFindings:], "\n") > maxSummaryLines {
 		p.furtherInputs()
 	}
+}
+
+// howToFindLine says what to do next if the first finding is a wrong reply without a source line. It continues the
+// remarks, if there are any.
+func (p *printer) howToFindLine(all []findings.Finding, hasRemarks bool) {
+	if len(all) == 0 || len(all[0].Lines) > 0 || !all[0].HasWrongState() {
+		return
+	}
+	if all[0].Kind == findings.NextStage && slices.Contains(p.result.NotBegun, all[0].Stage) {
+		return // there is no code to compare yet
+	}
+	command := wording.StateCommand(p.result, all[0].Example.Input, p.options.Options)
+	if command == "" {
+		return
+	}
+	if !hasRemarks {
+		p.line("")
+	}
+	p.WriteString(textfmt.WrapTo(p.width, "", "", "To find the line, compare your variables with the right ones:"))
+	p.line("  %s", textfmt.Visible(command))
 }
 
 // hasFix reports whether the user has asked to see the edit at a location.

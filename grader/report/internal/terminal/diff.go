@@ -19,7 +19,7 @@ func WriteDiff(w io.Writer, r result.Result, options TextOptions) error {
 	if r.Build != nil || r.Verdict == result.JudgeError { // there is no output to compare
 		return Write(w, r, options, Stages, Findings, Summary)
 	}
-	p := newPrinter(r, options, maxRows)
+	p := newPrinter(r, options, false /* isEarly */)
 	hidden := 0
 	for _, c := range wording.FailedCases(p.result) {
 		switch {

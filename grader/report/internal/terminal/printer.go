@@ -82,7 +82,7 @@ var details = [...]detail{
 // Write writes parts of a report. Color carries no information of its own, so the report can be read
 // without it.
 func Write(w io.Writer, r result.Result, options TextOptions, parts ...Part) error {
-	p := newPrinter(r, options, maxRows)
+	p := newPrinter(r, options, false /* isEarly */)
 	writers := map[Part]func(){Stages: p.header, Findings: p.body, Summary: p.summary}
 	for _, part := range parts {
 		writers[part]()
@@ -91,9 +91,9 @@ func Write(w io.Writer, r result.Result, options TextOptions, parts ...Part) err
 	return err
 }
 
-// newPrinter returns a printer with the highest level of detail at which the report fits into the rows.
-func newPrinter(r result.Result, options TextOptions, rows int) *printer {
-	p := &printer{options: options, width: textfmt.MaxWidth}
+// newPrinter returns a printer with the highest level of detail at which the report fits on the screen.
+func newPrinter(r result.Result, options TextOptions, isEarly bool) *printer {
+	p := &printer{options: options, width: textfmt.MaxWidth, isEarly: isEarly}
 	if options.Columns > 0 {
 		p.width = max(textfmt.MinWidth, min(options.Columns, textfmt.MaxWidth))
 	}
@@ -105,6 +105,10 @@ func newPrinter(r result.Result, options TextOptions, rows int) *printer {
 		p.short = findings.Of(p.result, false /* detailed */).Findings
 		p.detail = detail{notes: math.MaxInt, input: math.MaxInt, stderr: math.MaxInt, compiler: math.MaxInt, extras: true}
 		return p
+	}
+	rows := maxRows
+	if isEarly {
+		rows -= rowsOfSearch
 	}
 	if options.SpareLine {
 		rows--
@@ -132,6 +136,7 @@ type printer struct {
 	short    []findings.Finding // the findings of a report that is not verbose
 	width    int                // the width of the report, in columns
 	detail   detail
+	isEarly  bool // the search for the faulty line is still running
 	isRepeat bool // it repeats findings at the end of a verbose report
 }
 
