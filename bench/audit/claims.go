@@ -20,6 +20,7 @@ const (
 	claimShown     = "shown"     // the program makes a mistake on the trace that is given for that mistake
 	claimFault     = "fault"     // an edit corrects the example under which its line stands
 	claimExample   = "example"   // the program fails the example of a finding, with the lines that are shown
+	claimTitle     = "title"     // the title of a finding agrees with the lines of its example
 	claimError     = "error"     // the program crashes with the error that the summary gives
 	claimFirst     = "first"     // the first finding is one of the labelled faults
 	claimCondition = "condition" // the program fails only beyond the reported size

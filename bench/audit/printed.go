@@ -30,8 +30,10 @@ var (
 	inputLine    = regexp.MustCompile(`^((?:t=\d+ [A-Z_]+|[A-Z_]+ [\w@]+)(?: \S+)*?)(?:  .*)?$`)
 	// wholeLine matches an expected or actual line. One that is shortened, or stands for no line, does not match.
 	wholeLine    = regexp.MustCompile(`^[^( ][^…]*$`)
-	editSentence = regexp.MustCompile(`^(?:Changing|Moving|Removing|Declaring|Adding) .*?line (\d+)`)
-	nameInTitle  = regexp.MustCompile(`\(([a-z0-9-]+)(?:, likely)?\)$`)
+	editSentence = regexp.MustCompile(`^(?:Changing|Moving|Removing|Declaring|Adding|Turning) .*?line (\d+)`)
+	nameInTitle  = regexp.MustCompile(`\((?:breaks the rule )?([a-z0-9-]+)(?:, likely)?\)$`)
+	wordsInTitle = regexp.MustCompile("prints `(.+)` instead of `(.+)`")
+	fieldInTitle = regexp.MustCompile(`(?:prints a wrong|raises the|lowers the|leaves the) ([A-Z]+)\b`)
 	// afterFindings matches the first heading that follows the findings: that of a failed case, or of the summary.
 	afterFindings = regexp.MustCompile(`(?m)^(\S+/\S+: |The further findings again|Summary$)`)
 	errorOfCrash  = regexp.MustCompile(`Fix first: the program crashes: (?:panic: )?(.*?)(?: Where | Fix later|…|$)`)
@@ -90,6 +92,7 @@ func (a *claimAudit) checkPrinted(report string) error {
 		isShown := hasLines(string(trace.Output()), f.expected) && hasLines(stdout, f.actual)
 		isWrong := !ok || stdout != string(trace.Output())
 		a.record(claimExample, f.heading, unless(isShown && isWrong, f.input))
+		a.record(claimTitle, f.heading, unless(f.agreesWithTitle(), f.input))
 		if err := a.checkEdits(f, trace); err != nil {
 			return err
 		}
@@ -105,6 +108,27 @@ func (a *claimAudit) checkPrinted(report string) error {
 		}
 	}
 	return nil
+}
+
+// agreesWithTitle reports whether the compared lines have the words, or differ in the field, that the heading names.
+func (f printedFinding) agreesWithTitle() bool {
+	if f.expected == nil || f.actual == nil {
+		return true
+	}
+	expected, actual := " "+f.expected[0]+" ", " "+f.actual[0]+" "
+	if words := wordsInTitle.FindStringSubmatch(f.heading); words != nil {
+		return strings.Contains(actual, singleBlanks(words[1])) && strings.Contains(expected, " "+words[2]+" ")
+	}
+	if field := fieldInTitle.FindStringSubmatch(f.heading); field != nil && !f.namesMistake() {
+		value := regexp.MustCompile(` ` + field[1] + `=\S*`)
+		return value.FindString(expected) != value.FindString(actual)
+	}
+	return true
+}
+
+// namesMistake reports whether the heading is that of a mistake, whose cause may show in another field.
+func (f printedFinding) namesMistake() bool {
+	return f.name != "" && !strings.Contains(f.heading, "(breaks the rule ")
 }
 
 func hasLines(output string, lines []string) bool {
