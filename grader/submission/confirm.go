@@ -122,6 +122,6 @@ func (p *pipeline) failedBuild(ctx context.Context, choice intake.Choice, built 
 		return p.machineFaultResult(built.program, err)
 	}
 	r = p.withChoice(r, choice, built.Prepared)
-	r.Notes = append(p.olderToolNotes(ctx, r, built.Prepared), r.Notes...)
+	r = withOlderTools(r, p.olderToolNotes(ctx, r, built.Prepared))
 	return p.withAlternativeDoubts(ctx, r, choice), ctx.Err()
 }

@@ -48,6 +48,7 @@ type Summary struct {
 	Hangs                 string // the same for a program that reaches the time limit
 	GradedFile            string
 	IsUnopened            bool           // what was handed in could not be opened, so no program was seen
+	HasOlderTool          bool           // see [result.VisibleFindings.OlderTool]
 	Prebuilt              bool           // the program was handed in as an executable
 	AlsoTrack             string         // another track whose commands the program answers, or ""
 	FirstFinding          string         // the first finding on the student's page, in a few words

@@ -46,9 +46,10 @@ func waysToBeHeld() map[Kind]func(*Index) {
 			class.Roster = &students.RosterGaps{Drafts: []students.Person{{ID: "ada"}}}
 			entry(decision.Entry{Kind: decision.KindHeldDraft})(class)
 		},
-		"unopened":  func(class *Index) { class.Summaries[0].IsUnopened = true },
-		"memorized": func(class *Index) { class.Summaries[0].EditedCases = "fails them" },
-		"doubt":     func(class *Index) { class.Summaries[0].Doubts = []result.Doubt{{Text: "which one"}} },
+		"unopened":   func(class *Index) { class.Summaries[0].IsUnopened = true },
+		"older-tool": func(class *Index) { class.Summaries[0].HasOlderTool = true },
+		"memorized":  func(class *Index) { class.Summaries[0].EditedCases = "fails them" },
+		"doubt":      func(class *Index) { class.Summaries[0].Doubts = []result.Doubt{{Text: "which one"}} },
 	}
 }
 

@@ -49,6 +49,7 @@ func Summarize(a assessment.Assessment) Summary {
 	summary.Hangs = frequentEnding(r, result.TimeLimitExceeded, "reaches the time limit")
 	summary.AlsoTrack = r.OtherTrack
 	summary.Prebuilt = r.Prebuilt
+	summary.HasOlderTool = r.OlderTool
 	summary.IsUnopened = r.Build != nil && r.Build.Command == result.OpeningUpload && r.Program != ""
 	if r.ScoreIfFixed != nil {
 		summary.LostToOutput = *r.ScoreIfFixed - r.Score

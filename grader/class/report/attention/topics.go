@@ -118,6 +118,8 @@ func resultTopics() []topic {
 		{kind: "unopened", ask: askUnopened, holds: unlessDecided,
 			lead:  "the submission could not be opened: ",
 			title: "submissions that could not be opened, so that nobody has seen the work"},
+		{kind: "older-tool", ask: askOlderTool, holds: unlessDecided,
+			title: "programs that do not build or start with a tool that is too old"},
 		{kind: "memorized", ask: askMemorized, holds: unlessDecided,
 			title: "programs that fail their cases after a small change"},
 		// The next two share their keys, so a student is listed under only the first that applies.
