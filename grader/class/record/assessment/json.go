@@ -56,7 +56,7 @@ func (a Assessment) MarshalJSON() ([]byte, error) {
 	if a.FinalScore != nil && a.Verdict != result.JudgeError {
 		d.GradedScore = &a.Result.Score
 	}
-	object, err := textfmt.JSON(textfmt.MapStrings(d, textfmt.VisibleBytes), "")
+	object, err := textfmt.CompactJSON(textfmt.MapStrings(d, textfmt.VisibleBytes))
 	if err != nil {
 		return nil, err
 	}
@@ -89,10 +89,10 @@ func withKeysFirst(object []byte, keys []string) ([]byte, error) {
 	return fmt.Appendf(nil, "{%s}", bytes.Join(members, []byte(","))), nil
 }
 
-// UnmarshalJSON decodes an assessment that any release has written.
-func (a *Assessment) UnmarshalJSON(text []byte) error {
+// UnmarshalJSONFrom decodes an assessment that any release has written.
+func (a *Assessment) UnmarshalJSONFrom(decoder *jsontext.Decoder) error {
 	var d document
-	if err := json.Unmarshal(text, &d); err != nil {
+	if err := json.UnmarshalDecode(decoder, &d); err != nil {
 		return err
 	}
 	d.Result.Score = *cmp.Or(d.Score, new(result.Points))
