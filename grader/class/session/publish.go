@@ -110,6 +110,7 @@ func (s *Session) ForReports(m manifest.Manifest) pages.Input {
 	}
 	decisions, submissions := m.Decisions(s.Store), map[string]collect.Submission{}
 	class.Index.Notices.Decisions = decisions
+	class.Held = pages.LastRecord(s.Folder).Held
 	for _, submission := range s.Submissions {
 		submissions[submission.ID] = submission
 		if s.HasResult(submission.ID) {
