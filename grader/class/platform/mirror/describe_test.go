@@ -72,7 +72,7 @@ func TestWhatIsSaidOfAStudent(t *testing.T) {
 			if got.isMissing = d.Submissions == nil; got.isMissing {
 				got.note = d.Gaps.Missing[0].Note
 			} else {
-				got.late = d.Submissions[0].Late.String()
+				got.late = d.Submissions[0].Late.Range()
 			}
 			if got != c.want {
 				t.Errorf("got %+v; want %+v", got, c.want)

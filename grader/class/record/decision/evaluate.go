@@ -155,7 +155,7 @@ func lateChange(seen, now late.Lateness) []string {
 	case now.IsOnTime():
 		return []string{"the work is no longer late"}
 	}
-	return []string{"the work is now " + now.String()}
+	return []string{"the work is now " + now.Range()}
 }
 
 func draftChange(seen, now bool) []string {

@@ -85,7 +85,7 @@ func TestAGroupHasTheRangeOfItsMembers(t *testing.T) {
 		{By(2 * Day), By(Day), "1 day to 2 days late", true},
 		{By(0), By(Day).AtMost(), "up to 1 day late", false},
 	} {
-		if got := test.a.With(test.b); got.String() != test.want || got.IsLate() != test.isLate {
+		if got := test.a.With(test.b); got.Range() != test.want || (got.String() != "") != test.isLate {
 			t.Errorf("%q with %q: got %#v", test.a, test.b, got)
 		}
 	}

@@ -80,8 +80,16 @@ func (l Lateness) With(member Lateness) Lateness {
 	return l
 }
 
-// String says how late the work is, as in "3 days 2 hours late". It is "" unless the work is late, or may be.
+// String says how late the work is, as in "3 days 2 hours late". It is "" unless the work is certainly late.
 func (l Lateness) String() string {
+	if !l.IsLate() {
+		return ""
+	}
+	return l.Range()
+}
+
+// Range is like String, but also describes work that only may be late, as in "up to 1 day late".
+func (l Lateness) Range() string {
 	switch {
 	case l.Max == 0:
 		return ""

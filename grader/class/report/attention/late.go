@@ -70,7 +70,7 @@ func askMayBeLate(r StudentRecord) []Question {
 	if r.isFromMoodle {
 		advice = "remove the cause that batch has named, and run it again before you deduct points"
 	}
-	problem := wording.JoinWith(", ", l.String(), r.whyNoDueDate())
+	problem := wording.JoinWith(", ", l.Range(), r.whyNoDueDate())
 	return r.adviseIf(r.isOpenLateWork() && l.Max > 0 && !l.IsLate(), decision.KeyLate, problem, advice)
 }
 
@@ -88,7 +88,7 @@ func askHowLate(r StudentRecord) []Question {
 		return nil
 	}
 	s := r.program()
-	problem := s.Late.String()
+	problem := s.Late.Range()
 	switch {
 	case !s.Late.IsKnown && r.knowsLateness && s.Score > 0:
 		problem = "nothing says whether the graded version is late"
@@ -124,7 +124,7 @@ func askLateInSheet(r StudentRecord) []Question {
 	if rule := r.terms.Rule; rule.CostsTheSame(shown.Min, s.Late.Min) && rule.CostsTheSame(shown.Max, s.Late.Min) {
 		return nil
 	}
-	problem := "the sheet says " + cmp.Or(shown.String(), "on time")
+	problem := "the sheet says " + cmp.Or(shown.Range(), "on time")
 	return r.askForLateness(problem, "run batch with that sheet as --roster")
 }
 
