@@ -54,7 +54,7 @@ var importRules = []struct{ rule, from, to string }{
 		`^grader/class/(` + classCommands + `)$`},
 	{"storage knows no report", `^grader/class/(record|store)/`, `^grader/report`},
 	{"the plan of grades knows no file and no platform", `^grader/class/platform/(gradeplan|planreport)$`,
-		`^(grader/(class/platform/(\w+route|gradesheet|moodle|mirror)|internal/(table|intake/archive))|os|net/http)$`},
+		`^(grader/(class/platform/(\w+route|gradesheet|moodle|mirror)|internal/table)|os|net/http)$`},
 	{"one route knows no other", `^grader/class/platform/(sheetroute|gradesheet)$`,
 		`^grader/class/platform/(moodle|mirror)`},
 	{"the diagnosis knows no report", `^grader/internal/diagnosis$`, `^grader/(report|internal/findings)`},

@@ -93,12 +93,12 @@ func TestAGradeThatReopensBetweenTwoReadsIsLeft(t *testing.T) {
 	c.want(ada, "55/ 1 []")
 }
 
-func TestADueDateThatCannotBeReadGivesNoZero(t *testing.T) {
+func TestAStudentWhomAFilterHidesGetsNoZero(t *testing.T) {
 	c, _, ben := newGradedClass(t, fakemoodle.Settings{})
 	c.site.Change(func(s *fakemoodle.Settings) { s.StatusFilter = true })
 	c.site.HandIn(ben, fakemoodle.Work{}) // He has submitted without a file, so the filter hides him.
 	_, verified, err := c.trySend(t.Context(), gradeplan.Choices{ZeroMissing: true})
-	if said := fmt.Sprint(verified.Record.Entries); err != nil || !strings.Contains(said, "due date cannot be read") {
+	if said := fmt.Sprint(verified.Record.Entries); err != nil || !strings.Contains(said, "has handed in something") {
 		t.Errorf("the entries are %s, and the error is %v", said, err)
 	}
 	c.want(ben, "/ 0 []")
@@ -132,9 +132,12 @@ func TestALostWriteUsesOneAttempt(t *testing.T) {
 			}
 			c.send(true)
 			c.want(ada, "100/100 1 [feedback.html]")
-			// The grade is known to be ours, so a correction replaces it.
 			c.decideOnFirst(points(90))
-			c.send(true)
+			_, verified, err := c.trySend(t.Context(), gradeplan.Choices{})
+			if err != nil || verified.Plan.Items[0].State != gradeplan.OursChanged {
+				t.Errorf("the grade is not known to be ours: %+v, %v", verified.Differences, err)
+			}
+			c.send(true, "Ada Example")
 			c.want(ada, "90/90 2 [feedback.html]")
 		})
 	}

@@ -179,13 +179,18 @@ func TestALaterDueDateGetsNoZeroAndFeedbackIsLeftOut(t *testing.T) {
 	english := recorded(t, "twenty/1-empty")
 	withWorkflow := bytes.ReplaceAll(english, []byte("Assignment is overdue by: 1 day"), []byte("Not marked"))
 	withWorkflow = bytes.ReplaceAll(withWorkflow, []byte("Assignment is overdue by: 1 hour 6 mins"), []byte("Not marked"))
-	for _, text := range [][]byte{english, withUnknownTitles(english), withWorkflow} {
+	for _, text := range [][]byte{english, withUnknownTitles(english)} {
 		filling := newMoodleTerm(t, nil).fill(text, sheetroute.Options{ZeroMissing: true})
 		zeros := regexp.MustCompile(`(?m)^"Participant (\d+)".*,0\.000001,20.00,Yes,-,-$`).
 			ReplaceAllString(string(filling.Text), "$1")
-		if _, got, _ := strings.Cut(zeros, "\n"); got != "17\n13\n11\n16\n" {
-			t.Errorf("want zeros for 17, 13, 11 and 16, and the date of the grade last:\n%s", filling.Text)
+		if _, got, _ := strings.Cut(zeros, "\n"); got != "17\n12\n13\n11\n16\n" {
+			t.Errorf("want zeros for 17, 12, 13, 11 and 16, and the date of the grade last:\n%s", filling.Text)
 		}
+	}
+	// The command that confirms the date of the class must not name 12 and 10, who have their own.
+	filling := newMoodleTerm(t, nil).fill(withWorkflow, sheetroute.Options{ZeroMissing: true})
+	if got := strings.Join(filling.ToConfirm, " "); filling.Text != nil || got != "17 13 11 16" {
+		t.Errorf("with a workflow, %q are to be confirmed, and the sheet is %q", got, filling.Text)
 	}
 }
 

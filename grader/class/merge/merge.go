@@ -75,7 +75,9 @@ func mergeInto(w *folder.Writer, classes []combine.FolderSet, tracks report.Trac
 		return nil, nil, err
 	}
 	own := &combine.Source{Path: string(w.Folder), Run: u.Session.Previous, Journal: w.Journal, Store: u.Session.Store}
-	merged := combine.Into(combine.Target{Source: own, Interrupted: u.LastRunInterrupted, Stamp: u.Session.Stamp})
+	merged := combine.Into(combine.Target{
+		Source: own, Missing: session.MissingStudents, Interrupted: u.LastRunInterrupted, Stamp: u.Session.Stamp,
+	})
 	for _, class := range classes {
 		if err := merged.Add(class); err != nil {
 			return nil, nil, err

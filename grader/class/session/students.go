@@ -4,8 +4,10 @@ import (
 	"slices"
 
 	"isrgrade/grader/class/collect"
+	"isrgrade/grader/class/platform/gradesheet"
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/store/folder"
 	"isrgrade/grader/class/store/manifest"
 )
 
@@ -45,4 +47,12 @@ func AbsentIDFunc(all, missing []students.Student) func(students.Student) string
 		}
 		return absent.CurrentID(student)
 	}
+}
+
+// MissingStudents is a [folder.MissingFunc]. If the roster cannot be read, the students only lack their logins and
+// email addresses.
+func MissingStudents(f folder.Folder, gaps *students.RosterGaps) []students.Student {
+	stored, _ := f.Roster()
+	roster, _ := gradesheet.ParseRoster(stored.File, stored.Content)
+	return roster.Missing(gaps)
 }

@@ -20,7 +20,7 @@ import (
 
 // Upgrader returns what package folder needs to open a folder of an early release for this plan.
 func (p Scope) Upgrader() folder.Upgrader {
-	upgrader := folder.Upgrader{Unreported: unreportedIDs, Facts: reportedFacts}
+	upgrader := folder.Upgrader{Unreported: unreportedIDs, Missing: MissingStudents, Facts: reportedFacts}
 	if suite := p.Grading.Suite; suite != nil {
 		upgrader.Cases = journal.Cases{
 			FirstRelease: suite.FirstReleaseDigest(),

@@ -7,7 +7,6 @@ import (
 	"cmp"
 	"slices"
 
-	"isrgrade/grader/class/platform/gradesheet"
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/refusal"
 	"isrgrade/grader/class/record/students"
@@ -19,6 +18,7 @@ import (
 // A Target is the output folder into which the others are merged, as it was before the merge.
 type Target struct {
 	Source      *Source
+	Missing     folder.MissingFunc
 	Interrupted bool           // whether the folder's last run is unfinished
 	Stamp       decision.Stamp // the time and user for the records that the merge adds to the decision log
 }
@@ -76,13 +76,8 @@ func (m *Merger) Add(class FolderSet) error {
 
 // allStudents returns the submissions, and the students of the roster who have none.
 func (m *Merger) allStudents() []students.Student {
-	var list *gradesheet.Roster
-	if stored, err := folder.Folder(m.Settings.Path).Roster(); err == nil && stored.File != "" {
-		// Ignore a parse error. Without the roster, the missing students only lack their logins and email addresses.
-		list, _ = gradesheet.ParseRoster(stored.File, stored.Content)
-	}
 	handedIn := slices.DeleteFunc(slices.Clone(m.Run.Submissions), students.Student.IsAbsent)
-	return append(handedIn, list.Missing(m.Run.Roster)...)
+	return append(handedIn, m.own.Missing(folder.Folder(m.Settings.Path), m.Run.Roster)...)
 }
 
 // addDecisions merges the decision logs of the folders in class into m.Store.

@@ -188,7 +188,7 @@ func TestWhatAMergeSaysOfTheDecisionsOfACopy(t *testing.T) {
 			if test.weAreLater {
 				ours.Run.Time = time.Unix(9, 0)
 			}
-			m := Into(Target{Source: ours})
+			m := Into(Target{Source: ours, Missing: nobodyMissing})
 			err := m.Add(FolderSet{folderWith(test.theirs)})
 			if err != nil || len(m.Taken) != test.taken {
 				t.Errorf("got the error %v, and has taken %q", err, m.Taken)
@@ -196,3 +196,5 @@ func TestWhatAMergeSaysOfTheDecisionsOfACopy(t *testing.T) {
 		})
 	}
 }
+
+func nobodyMissing(folder.Folder, *students.RosterGaps) []students.Student { return nil }

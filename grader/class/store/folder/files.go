@@ -86,12 +86,12 @@ func (f Folder) readRun() (storedRun, error) {
 // decisions reads the decision log and the facts that the reports of a run showed, in the current format.
 // A folder from before release 1.4.0 has no such file. The result's Shown is then nil, and only [Folder.Load] completes
 // it.
-func (f Folder) decisions(run storedRun) (decision.Store, error) {
+func (f Folder) decisions(run storedRun, upgrader Upgrader) (decision.Store, error) {
 	var stored storedFacts
 	if err := readJSON(f.path(factsFile), &stored); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return decision.Store{}.Clone(), fmt.Errorf("read %s: %w; restore the file, or remove it and lose every decision", f.path(factsFile), err)
 	}
-	return f.convertOverrides(run, stored), nil
+	return f.convertOverrides(run, stored, upgrader), nil
 }
 
 // WriteDecisions stores the decision log and the facts that the reports show. Both are in one file, so that they are replaced

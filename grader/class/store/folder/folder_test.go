@@ -28,7 +28,7 @@ func folderWith(t *testing.T, files map[string]string) Folder {
 
 func decide(id string) func(*Writer) error {
 	return func(w *Writer) error {
-		store, err := w.decisions(storedRun{})
+		store, err := w.decisions(storedRun{}, Upgrader{})
 		store.Add(decision.Record{
 			Kind: decision.Commanded, Student: students.Student{ID: id},
 			Adjustment: decision.Adjustment{Reviewed: true},
@@ -76,7 +76,7 @@ func TestShortCommandsWaitForEachOther(t *testing.T) {
 		commands.Go(func() { errs[i] = f.Change(decide(fmt.Sprint(i))) })
 	}
 	commands.Wait()
-	if store, err := f.decisions(storedRun{}); errors.Join(append(errs, err)...) != nil ||
+	if store, err := f.decisions(storedRun{}, Upgrader{}); errors.Join(append(errs, err)...) != nil ||
 		len(store.Commands) != len(errs) {
 		t.Errorf("the errors are %v, and the commands %v", errs, store.Commands)
 	}
@@ -188,7 +188,7 @@ func TestDecisionsOfEarlierReleasesOpenWhole(t *testing.T) {
 	} {
 		f := folderWith(t, map[string]string{"state/facts.json": string(journal.WithChecksum([]byte(`{"shown": {}, ` + test.facts + "}")))})
 		for _, when := range []string{"as it was", "after it was written again"} {
-			store, err := f.decisions(storedRun{})
+			store, err := f.decisions(storedRun{}, Upgrader{})
 			got, history := store.Describe("ada", 0), store.DescribeHistory("ada", 0)
 			isListed := len(store.Conflicts["ada"]) > 0
 			if err != nil || got != test.want || len(history) != test.history || isListed != test.isListed {

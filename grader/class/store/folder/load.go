@@ -5,6 +5,7 @@ import (
 	"io/fs"
 
 	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/store/journal"
 	"isrgrade/grader/class/store/manifest"
 	"isrgrade/internal/lists"
@@ -18,16 +19,20 @@ type State struct {
 	Journal *journal.Journal
 }
 
-// An Upgrader computes what early releases did not store. That takes the cases and the reports, which this package does
-// not know.
+// An Upgrader computes what early releases did not store. That takes the cases, the roster and the reports, which
+// this package does not know.
 type Upgrader struct {
 	// Cases is the suite that is about to be used, if any.
 	Cases journal.Cases
 	// Unreported returns the ids of the run's submissions that its reports lack.
 	Unreported func(Folder, manifest.Manifest) []string
+	Missing    MissingFunc
 	// Facts returns what the reports of the last run show of each student.
 	Facts func(Folder, State) (decision.Store, error)
 }
+
+// A MissingFunc returns the students in gaps who have no submission, with what a folder's roster says about them.
+type MissingFunc func(f Folder, gaps *students.RosterGaps) []students.Student
 
 // Load reads the folder, and converts it to today's form. It writes nothing. The argument results is the open journal.
 // A caller that needs no results, and does not hold the exclusive lock, may pass nil.
@@ -46,7 +51,7 @@ func (f Folder) Load(results *journal.Journal, upgrader Upgrader) (State, error)
 	}
 
 	state := State{Run: run.Manifest, Journal: results}
-	state.Store, err = f.decisions(run)
+	state.Store, err = f.decisions(run, upgrader)
 	f.relocate(state.Store.Refused)
 	if err != nil || state.Store.Shown != nil {
 		return state, err

@@ -17,7 +17,7 @@ import (
 func storeOf(t *testing.T, fields string) decision.Store {
 	t.Helper()
 	text := journal.WithChecksum([]byte(`{"shown": {}, ` + fields + "}"))
-	store, err := folderWith(t, files{"state/facts.json": string(text)}).decisions(storedRun{})
+	store, err := folderWith(t, files{"state/facts.json": string(text)}).decisions(storedRun{}, Upgrader{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -75,7 +75,7 @@ func TestAnOverrideOfAnEarlyReleaseKeepsTheFilesThatItWasWrittenFor(t *testing.T
 			Bases:     map[string]overrideBasis{"ada": test.basis},
 		}
 		last := decision.Store{Shown: map[string]decision.Facts{"ada": {Files: test.now}}}
-		store := run.upgradeFacts(Folder(t.TempDir()).convertOverrides(run, storedFacts{}), last)
+		store := run.upgradeFacts(Folder(t.TempDir()).convertOverrides(run, storedFacts{}, Upgrader{Missing: nobodyMissing}), last)
 		if got := store.Commands["ada"].Facts.Files; got != test.want {
 			t.Errorf("%s: got %q, want %q", test.name, got, test.want)
 		}

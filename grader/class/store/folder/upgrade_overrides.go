@@ -5,7 +5,6 @@ import (
 	"maps"
 	"slices"
 
-	"isrgrade/grader/class/platform/gradesheet"
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/students"
 )
@@ -18,7 +17,7 @@ import (
 const overrideFacts decision.Kind = "override facts"
 
 // convertOverrides returns the stored decisions in the current format, with a command for each override of the run.
-func (f Folder) convertOverrides(run storedRun, stored storedFacts) decision.Store {
+func (f Folder) convertOverrides(run storedRun, stored storedFacts, upgrader Upgrader) decision.Store {
 	store := stored.upgraded()
 	// The decisions are written before the manifest, so they may be converted already.
 	if store.Overrides != nil || len(run.Overrides)+len(run.MergedOverrides) == 0 {
@@ -26,7 +25,7 @@ func (f Folder) convertOverrides(run storedRun, stored storedFacts) decision.Sto
 	}
 	store.Overrides = run.Overrides
 	addMergedOverrides(&store, run.MergedOverrides)
-	known := students.NewDirectory(run.Known(store, f.missingStudents(run)))
+	known := students.NewDirectory(run.Known(store, upgrader.Missing(f, run.Roster)))
 	logged, isSuperseded := loggedOverrides(store.Log), stored.supersededCommands()
 	for _, id := range slices.Sorted(maps.Keys(run.Overrides)) {
 		override, command := run.Overrides[id].Adjustment, store.Commands[id]
@@ -69,13 +68,6 @@ func addMergedOverrides(store *decision.Store, merged map[string]decision.Overri
 			})
 		}
 	}
-}
-
-// missingStudents returns the students of the stored roster who have no submission, or nil if it cannot be read.
-func (f Folder) missingStudents(run storedRun) []students.Student {
-	stored, _ := f.Roster() // Without it, these students only lack their logins and email addresses.
-	list, _ := gradesheet.ParseRoster(stored.File, stored.Content)
-	return list.Missing(run.Roster)
 }
 
 // loggedOverrides returns the last record of each student's override, by id.

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/store/journal"
 	"isrgrade/grader/class/store/manifest"
 )
@@ -23,7 +24,7 @@ func oldFolder(t *testing.T, fields string, records ...string) Folder {
 
 func loaded(t *testing.T, f Folder) State {
 	t.Helper()
-	state, err := f.Load(nil, Upgrader{})
+	state, err := f.Load(nil, Upgrader{Missing: nobodyMissing})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -111,3 +112,5 @@ func TestHowFoldersWithOverridesAreMerged(t *testing.T) {
 		}
 	}
 }
+
+func nobodyMissing(Folder, *students.RosterGaps) []students.Student { return nil }
