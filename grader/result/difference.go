@@ -6,8 +6,7 @@ type Difference struct {
 	Kind string `json:"kind"` // one of the Difference constants
 	// Text says what happened and at which command. It begins in lower case, and has no period.
 	Text string `json:"text"`
-	// Title says the same without the values and the command, as in "the program prints a wrong ISR". Results of
-	// releases up to 1.15.0 do not have it.
+	// Title says the same without the values and the command, as in "the program prints a wrong ISR". It may be "".
 	Title string `json:"title,omitempty"`
 	// IsNeverPrinted is set for a missing line if no run has a line of its kind. Title then says so.
 	IsNeverPrinted bool `json:"never_printed,omitempty"`

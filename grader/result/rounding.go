@@ -1,7 +1,5 @@
 package result
 
-import "strings"
-
 // This file keeps rounding from giving all points to a program that has lost some.
 
 // ScaleScore converts a score from one maximum to another, and rounds it to the nearest multiple of step. The result
@@ -24,12 +22,6 @@ func ScaleScore(score, from, to, step Points) Points {
 		return to
 	}
 	return max(rounded, to)
-}
-
-// mayRoundUpToAll reports whether the result is of a release before 3.0.0. Those rounded every score to the nearest
-// hundredth. Such a score may have been uploaded, so it stays until the program is graded again.
-func (r Result) mayRoundUpToAll() bool {
-	return strings.HasPrefix(r.Grader, "1.") || strings.HasPrefix(r.Grader, "2.")
 }
 
 // withholdUnearned takes a hundredth from each stage of r that has all of its points only by rounding, and lowers the

@@ -113,3 +113,9 @@ func (d Document) parseHint(text string) Hint {
 	}
 	return hint
 }
+
+// mayRoundUpToAll reports whether the result is of a release before 3.0.0. Those rounded every score to the nearest
+// hundredth. Such a score may have been uploaded, so it stays until the program is graded again.
+func (r Result) mayRoundUpToAll() bool {
+	return strings.HasPrefix(r.Grader, "1.") || strings.HasPrefix(r.Grader, "2.")
+}

@@ -2,6 +2,7 @@ package session
 
 import (
 	"bytes"
+	"cmp"
 	"os"
 	"path/filepath"
 	"slices"
@@ -62,4 +63,38 @@ func unreportedIDs(out folder.Folder, run manifest.Manifest) (ids []string) {
 func reportedFacts(out folder.Folder, state folder.State) (decision.Store, error) {
 	last := Stored(Scope{Out: string(out)}, state.Run, state.Journal, state.Store)
 	return last.FactsAfter(state.Run, last.Submissions)
+}
+
+// RestoreNames takes the place of [Roster.Join] for an output folder written by an older release. Such a
+// folder has no copy of the roster, only the names that the roster gave to each submission. RestoreNames
+// copies those names into the given submissions. Like Join, it returns the students and submissions that do
+// not pair up, or nil if the last run had no roster.
+func (m *StoredState) RestoreNames(submissions []collect.Submission) *students.RosterGaps {
+	if m.Previous.Roster == nil {
+		return nil
+	}
+	gaps, byID := *m.Previous.Roster, map[string]*collect.Submission{}
+	for i := range submissions {
+		byID[submissions[i].ID] = &submissions[i]
+	}
+	for _, stored := range m.Previous.Submissions {
+		if submission := byID[stored.ID]; submission != nil {
+			submission.Aliases = append(submission.Aliases, submission.Name)
+			submission.Name = stored.Name
+			submission.Keys = stored.Keys // Keys are the student's ids in the roster
+			submission.Members = stored.Members
+		}
+	}
+	// Unknown lists submissions that are not in the roster, and Missing students without a submission.
+	isGone := func(person students.Person) bool { return byID[person.ID] == nil }
+	gaps.Unknown = slices.DeleteFunc(slices.Clone(gaps.Unknown), isGone)
+	gaps.Missing = slices.DeleteFunc(slices.Clone(gaps.Missing), func(person students.Person) bool {
+		if submission := byID[person.ID]; submission != nil {
+			submission.Name = cmp.Or(submission.Name, person.Name)
+			return true
+		}
+		// Students who only typed text are dropped, because AddTextSubmissions adds them again.
+		return person.Note == students.TextAlone
+	})
+	return &gaps
 }

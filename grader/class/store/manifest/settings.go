@@ -38,6 +38,9 @@ const LateKey = "late"
 // StatesTotal reports whether the settings say how many points the assignment has, even if that is 100.
 func (m Manifest) StatesTotal() bool { return m.Total != 0 || m.Values[TotalKey] != "" }
 
+// HasSeed reports whether the run has a hidden seed, or has dropped one that may come back.
+func (m Manifest) HasSeed() bool { return m.Values[HiddenSeed] != "" || m.Dropped[HiddenSeed] != "" }
+
 // ChangesSeed reports whether this run and the last one both have a hidden seed, and the two differ.
 func (s Stated) ChangesSeed() bool {
 	before, now := s.LastValues[HiddenSeed], s.Values[HiddenSeed]

@@ -11,9 +11,6 @@ import (
 
 var nameWithSeed = regexp.MustCompile(`^hidden/seed-(\d+)-\d+`)
 
-// HasSeed reports whether the run has a hidden seed, or has dropped one that may come back.
-func (m Manifest) HasSeed() bool { return m.Values[HiddenSeed] != "" || m.Dropped[HiddenSeed] != "" }
-
 // WithoutSeed removes the hidden seed from a stored result. Releases up to 1.12.0 left it in the names and the first
 // comments of generated cases. The result may have been graded with another seed than the run's, which can differ just
 // by rounding.
