@@ -1,7 +1,6 @@
 package moodleroute
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"reflect"
@@ -85,7 +84,7 @@ func (b *Book) download(ctx context.Context, w Write) (draft, error) {
 // addPage uploads the page with the colleagues' files, and sets the draft's id if that succeeds.
 func (s *sender) addPage(ctx context.Context, w Write, d *draft) (err error) {
 	for _, page := range d.pages {
-		if w.Grade == nil && bytes.Equal(pages.Body(page.content), pages.Body(w.Page.HTML)) {
+		if w.Grade == nil && pages.SaysTheSame(page.content, w.Page.HTML) {
 			d.name, d.isThere = page.Name, true
 			return nil
 		}

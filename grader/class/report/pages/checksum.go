@@ -42,6 +42,18 @@ func UneditedFunc(out folder.Folder) func(file []byte) bool {
 	}
 }
 
+// SaysTheSame reports whether a student would read nothing new if page replaced the one that was sent. Releases up to
+// 3.0.0 had no dates among the facts of the run, which end a page. Those alone are no reason to notify a student.
+func SaysTheSame(sent, page []byte) bool {
+	before, now := Body(sent), Body(page)
+	if !hasChecksum(sent) {
+		facts := []byte(`<dl class="facts">`)
+		before, _, _ = bytes.Cut(before, facts)
+		now, _, _ = bytes.Cut(now, facts)
+	}
+	return bytes.Equal(before, now)
+}
+
 // RecordOldPages stores the hashes of the pages of a release up to 3.0.0, which end with none. It must be called before
 // the pages or their archive are replaced.
 func RecordOldPages(out folder.Folder) error {
