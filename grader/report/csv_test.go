@@ -74,7 +74,7 @@ func TestCSVNeutralisesFormulas(t *testing.T) {
 	}
 }
 
-func TestCSVEndsWithTheReasonOfAHold(t *testing.T) {
+func TestCSVHasTheReasonOfAHold(t *testing.T) {
 	ada, ben := assessed(accepted()), assessed(accepted())
 	ada.ID, ben.ID = "ada", "ben"
 	table, err := pages.NewCSVTable(stageIDs, func(yield func(assessment.Assessment, error) bool) {
@@ -86,10 +86,10 @@ func TestCSVEndsWithTheReasonOfAHold(t *testing.T) {
 	holds := map[string]attention.Hold{"ada": {{WhyHeld: "=1+1 is not graded yet"}}}
 	var got []string
 	for _, row := range csvRows(t, render(t, func(w *strings.Builder) error { return table.Write(w, holds) })) {
-		got = append(got, row[len(row)-1])
+		got = append(got, row[len(row)-3])
 	}
 	if want := []string{"held", "'=1+1 is not graded yet", ""}; !slices.Equal(got, want) {
-		t.Errorf("the last column is %q; want %q", got, want)
+		t.Errorf("the column is %q; want %q", got, want)
 	}
 }
 

@@ -72,7 +72,9 @@ func (u *Update) lateReasons(submission collect.Submission) (names []string) {
 }
 
 // FinalScore returns the score that a student of the run m has with a decision, or nil if there is none.
-func (s *Session) FinalScore(student students.Student, decided decision.Adjustment, m manifest.Manifest) *result.Points {
+func (s *Session) FinalScore(
+	student students.Student, decided decision.Adjustment, m manifest.Manifest,
+) *result.Points {
 	at := collect.IndexOfID(s.Submissions, student.ID)
 	if at >= 0 && !s.Submissions[at].IsPlaceholder() && s.HasResult(student.ID) {
 		measured, err := s.MeasuredResult(s.Submissions[at])

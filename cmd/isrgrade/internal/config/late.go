@@ -39,8 +39,10 @@ func (c *Config) LateRule() (*late.Rule, error) {
 	if rule.Per == 0 {
 		return nil, c.errorAt(key+".per", "give day or hour", "it is %q", c.Late.Per)
 	}
-	err = cmp.Or(c.readTime(key+".grace", c.Late.Grace, &rule.Grace), c.readTime(key+".until", c.Late.Until, &rule.Until))
-	return &rule, err
+	if err := c.readTime(key+".grace", c.Late.Grace, &rule.Grace); err != nil {
+		return nil, err
+	}
+	return &rule, c.readTime(key+".until", c.Late.Until, &rule.Until)
 }
 
 // readTime parses the text of a key into value, unless it is empty.

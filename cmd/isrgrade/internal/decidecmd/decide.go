@@ -32,8 +32,9 @@ func New(c *console.Console) *cli.Command {
 		Name:      "decide",
 		Usage:     "settle a student's entries, or change a score",
 		ArgsUsage: "OUT [ID...]",
-		Description: "OUT is the output folder of isrgrade batch. An ID is a submission's id, or a student's name, email address, " +
-			"or login in the roster. A decision is stored in OUT and takes effect at once. Each flag sets one part of the student's " +
+		Description: "OUT is the output folder of isrgrade batch. An ID is a submission's id, or a student's name, " +
+			"email address, or login in the roster. A decision is stored in OUT and takes effect at once. " +
+			"Each flag sets one part of the student's " +
 			"decision and keeps the others, but --points replaces a deduction. Without a flag, the command prints " +
 			"the student's history. Without an ID, it lists the open entries and all decisions. " +
 			"--accept without an ID accepts the resubmissions that batch or merge took for another assignment.\n\n" +
@@ -43,7 +44,7 @@ func New(c *console.Console) *cli.Command {
 			cmdflag.Toggle("accept", "settle the entries; the score stays"),
 			&cli.StringFlag{Name: "points", Usage: "set the final score to `N` points of the assignment, or to N%"},
 			&cli.StringFlag{Name: "deduct", Usage: "subtract `N` points, or N% of all points; 0 removes a deduction"},
-			&cli.StringFlag{Name: "late", Usage: "count the present version as late by `TIME`, such as 36h; 0 excuses it"},
+			&cli.StringFlag{Name: "late", Usage: "count this version as late by `TIME`, such as 36h; 0 excuses it"},
 			&cli.StringFlag{Name: "program", Usage: "grade this `FILE` of the submission in the next batch"},
 			&cli.StringFlag{Name: "note", Usage: "the reason, as `TEXT`; the student sees it, and an empty one removes it"},
 			cmdflag.Toggle("bonus", "allow --points above the maximum"),
@@ -157,7 +158,8 @@ func decideRequest(ctx *cli.Context, ids []string) (request decide.Request, err 
 		err = usage.Errorf("--program takes one file of one student, as in: %s",
 			suggest.Example("decide graded ada --program leader.py"))
 	case request.Undo && wanted.Note != "" && !wanted.Reviewed && !changesGrade:
-		err = usage.Errorf("--undo leaves no decision for the note; add --accept, --points, --deduct, --late or --program")
+		err = usage.Errorf("--undo leaves no decision for the note; " +
+			"add --accept, --points, --deduct, --late or --program")
 	case !request.Undo && !wanted.Reviewed && !changesGrade && !ctx.IsSet("note"):
 		err = usage.Errorf("there is nothing to decide; add --accept, --points, --deduct, --late, --program or --undo")
 	case wanted.Reviewed && changesGrade:

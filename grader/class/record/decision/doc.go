@@ -1,6 +1,6 @@
-// Package decision holds what an instructor has decided about students. From these decisions and the late rule it computes the
-// final scores, in [Adjustment.Apply], and which entries remain on the list "Needs your attention" (see package
-// attention). It does no I/O.
+// Package decision holds what an instructor has decided about students. From these decisions and the late rule,
+// [Adjustment.Apply] computes the final scores. They also say which entries remain on the list "Needs your attention"
+// (see package attention). The package does no I/O.
 //
 // A decision is made with a command, "isrgrade decide". What it sets is an [Adjustment]. That is appended to a log as
 // a [Record], together with the [Facts] that the instructor could see: the student's files, the measured score (what

@@ -60,6 +60,6 @@ func (v Version) Score(deduct *result.Points, terms Terms) result.Points {
 }
 
 func (v Version) historyLine(total result.Total) string {
-	measured := "the measured score was " + inTotal(v.Earned, total).String()
-	return timeText(v.ReplacedAt) + ", an earlier version is replaced: " + wording.JoinWith(", ", measured, v.Late.String())
+	measured := wording.JoinWith(", ", inTotal(v.Earned, total).String(), v.Late.String())
+	return timeText(v.ReplacedAt) + ", an earlier version is replaced: the measured score was " + measured
 }

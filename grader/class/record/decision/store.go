@@ -129,7 +129,8 @@ func (s Store) CommandFacts(id string, shown Facts, set Adjustment, undoes bool)
 	isOther := func(key string) bool {
 		return !strings.HasPrefix(key, KeyNotInSheet) && !slices.Contains(old.Entries, key) && !slices.Contains(old.SheetEntries, key)
 	}
-	hasOther := len(lateChange(old.Late, facts.Late)) > 0 || slices.ContainsFunc(slices.Concat(facts.Entries, facts.SheetEntries), isOther)
+	hasOther := lateChange(old.Late, facts.Late) != nil ||
+		slices.ContainsFunc(slices.Concat(facts.Entries, facts.SheetEntries), isOther)
 	mayBeInOtherSection := facts.Files != "" && s.countNotInSheet() > 1
 	if !accepts || hasOther && mayBeInOtherSection {
 		facts.SheetEntries = withoutKey(facts.SheetEntries, KeyNotInSheet)

@@ -34,7 +34,7 @@ type unit struct {
 func units() []unit {
 	return []unit{
 		{Day, "day", "d day days tag tage tagen día días dia dias dies jour jours giorno giorni dag dagen dagar"},
-		{Hour, "hour", "h hr hrs hour hours stunde stunden hora horas hores heure heures ora ore uur uren timme timmar"},
+		{Hour, "hour", "h hr hrs hour hours stunde stunden hora horas hores heure heures ora ore uur uren timmar"},
 		{Minute, "min", "m min mins minute minutes minuten minuto minutos minuti minut minuts minuut minuter"},
 		{Second, "sec", "s sec secs second seconds sek sekunde sekunden segundo segundos seconde secondes secondi"},
 	}

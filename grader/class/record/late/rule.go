@@ -9,7 +9,7 @@ type Rule struct {
 	IsPercent bool          `json:"percent,omitempty"`
 	Per       Duration      `json:"per"`
 	Grace     Duration      `json:"grace"` // moves the due date
-	Until     Duration      `json:"until"` // work that is later than this after the grace gets 0; [Forever] for no limit
+	Until     Duration      `json:"until"` // work that is more than this after the grace gets 0
 }
 
 // Periods returns the number of started days or hours for which the rule deducts points from work that is late by d.

@@ -80,7 +80,9 @@ func isClosed(key string, holds bool, outcome decision.Outcome) bool {
 
 // ConcludeWith returns the conclusion about each student, by id, once a new sheet is read. The entries are all that the
 // sheet and the folders of submissions show of its students' other work. The sheet's lateness is given by id.
-func (class Index) ConcludeWith(sheet []uploaded.Row, entries []decision.Entry, lateness map[string]late.Lateness) Conclusions {
+func (class Index) ConcludeWith(
+	sheet []uploaded.Row, entries []decision.Entry, lateness map[string]late.Lateness,
+) Conclusions {
 	inSheet := map[string]bool{}
 	for _, row := range sheet {
 		inSheet[row.ID] = true

@@ -15,7 +15,7 @@ import (
 	"isrgrade/internal/suggest"
 )
 
-// This file has the questions about late work. With a late rule, there are some only where the rule would have to guess.
+// This file has the questions about late work. A late rule leaves only those that it would have to guess.
 
 // lateTopics returns the topics about late work.
 func lateTopics() []topic {
@@ -48,7 +48,8 @@ func (r StudentRecord) dependsOnRule() bool {
 
 func askLate(r StudentRecord) []Question {
 	l := r.Status.Late
-	return r.adviseIf(r.isOpenLateWork() && l.IsLate() && !l.HasPenalty, decision.KeyLate, l.String(), r.canvasWarning())
+	isFree := r.isOpenLateWork() && l.IsLate() && !l.HasPenalty
+	return r.adviseIf(isFree, decision.KeyLate, l.String(), r.canvasWarning())
 }
 
 func askPenalized(r StudentRecord) []Question {
@@ -186,7 +187,8 @@ func (c Concern) lateChoices(out string) (all []Choice) {
 			offer(e, "to say how late it counts, such as 0, 36h or 2d:", true, "--late", "TIME")
 		}
 		if e.EarlierScore != "" {
-			offer(e, "to count the earlier version:", false, "--points", e.EarlierScore, "--note", "The earlier version counts")
+			const note = "The earlier version counts"
+			offer(e, "to count the earlier version:", false, "--points", e.EarlierScore, "--note", note)
 		}
 		switch e.NewDeduction {
 		case "0":

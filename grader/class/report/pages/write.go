@@ -100,7 +100,9 @@ func Write(class Input, last ReportRecord) (ReportRecord, error) {
 		return ReportRecord{}, err
 	}
 	sizes, err := fileSizes(class.Out)
-	return ReportRecord{Files: sizes, Pages: w.digests, Held: w.Held, Summary: summarize(index), CSV: CSVDigest(class.Out)}, err
+	return ReportRecord{
+		Files: sizes, Pages: w.digests, Held: w.Held, Summary: summarize(index), CSV: CSVDigest(class.Out),
+	}, err
 }
 
 // finish writes the reports that need the whole class, and removes the pages that it no longer has.

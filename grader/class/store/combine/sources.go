@@ -137,9 +137,9 @@ func (c FolderSet) run() manifest.Manifest {
 		if shard.Run.Time.After(whole.Time) {
 			whole.Time = shard.Run.Time
 		}
-		for i, student := range whole.Submissions {
+		for i, student := range whole.Submissions { // Only a student's shard remembers the lateness of earlier runs.
 			if at := students.Index(shard.Run.Submissions, student.ID); at >= 0 && shard.Run.Shard.Has(student.ID) {
-				whole.Submissions[i].Late = shard.Run.Submissions[at].Late // Only its shard remembers that of earlier runs.
+				whole.Submissions[i].Late = shard.Run.Submissions[at].Late
 			}
 		}
 		maps.Copy(whole.Rollbacks, shard.Run.Rollbacks)
