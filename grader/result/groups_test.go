@@ -74,7 +74,7 @@ func TestAFailedHiddenCaseLeavesOnlyThePublicFields(t *testing.T) {
 		Build Prebuilt Verdict Score MaxScore ScoreIfFixed VisibleScoreIfFixed
 		ConvertedStagesIfFixed NoGainIfFixed OutputPenalty SoleFault ChoiceDoubts Stages NextStage
 		Exam HiddenCases Edited NotRun NotRunBecause IsSelection OtherDialect OtherTrack
-		OnlyCase Notes Starter Risks RunRisks Leniencies Locations SearchNote
+		OnlyCase Notes OlderTool Starter Risks RunRisks Leniencies Locations SearchNote
 		SearchTimedOut LastFindingIsGone DiagnosedVisibleOnly Cases Error`
 	const hinted = ` Flaky Step Mistakes Rules Behavior Findings TooLarge NotBegun PrintsTheSame Likeness Explained
 		Crash FailsWhen Remaining Hints EndedByClock`

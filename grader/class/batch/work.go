@@ -105,8 +105,8 @@ func (w *work) addCurrent(c candidate, settings workSettings) {
 	w.tasks = append(w.tasks, t)
 }
 
-// checkTools reports whether a stored result is valid with this run's tools, and records any change. An older tool, such
-// as cron's PATH may lead to, leaves it valid, because that tool may reject a right program.
+// checkTools reports whether a stored result is valid with this run's tools, and records any change. An older tool,
+// such as cron's PATH may lead to, leaves it valid, because that tool may reject a right program.
 func (w *work) checkTools(stored journal.Key, settings workSettings) bool {
 	used := stored.Versions.Or(settings.lastTools)
 	if change := becameOlder(used, settings.tools).ChangeTo(settings.tools); change != "" {

@@ -23,7 +23,9 @@ func ChooseCases(track *cases.Track, all []cases.Case, names []string) ([]cases.
 	for _, name := range names {
 		i := slices.IndexFunc(all, func(c cases.Case) bool { return c.Name == name })
 		if i < 0 {
-			i = slices.IndexFunc(all, func(c cases.Case) bool { return hasName(c.Name, name) || hasName(c.SecretName, name) })
+			i = slices.IndexFunc(all, func(c cases.Case) bool {
+				return hasName(c.Name, name) || hasName(c.SecretName, name)
+			})
 		}
 		if i < 0 {
 			return nil, usage.Errorf("%w %q%s", ErrNoCase, name, nearestCase(track, all, name))

@@ -13,7 +13,7 @@ import (
 
 func TestOnlyTheCheckReadsAnOverride(t *testing.T) {
 	for _, text := range []string{
-		"a: {points: 1, deduct: 2}", "a: {points: -1}", "a: {deduct: 10%%}", "a: {points: 85,5}", "a: {revision: x}",
+		"a: {points: 1, deduct: 2}", "a: {points: -1}", "a: {deduct: 10%%}", "a: {points: '85,5'}", "a: {revision: x}",
 		"a: {program: [x]}", "a:", "a: 85",
 	} {
 		cfg, err := parseConfig("overrides:\n  " + text)

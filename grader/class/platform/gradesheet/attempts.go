@@ -12,8 +12,11 @@ import (
 // and every row of another table.
 func (l *List) withoutEarlierAttempts(rows []table.Row) []table.Row {
 	titles := l.Header.Texts()
+	for i, title := range titles {
+		titles[i] = NormalizeTitle(title)
+	}
 	user, date := slices.Index(titles, "username"), slices.Index(titles, "datetime")
-	if user < 0 || date < 0 || !slices.Contains(titles, "submission_tag") {
+	if user < 0 || date < 0 || !slices.Contains(titles, "submission tag") {
 		return rows
 	}
 	type attempt struct {
