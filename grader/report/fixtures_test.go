@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"isrgrade/grader/class/record/assessment"
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )
@@ -58,6 +59,8 @@ func assessed(r result.Result) assessment.Assessment {
 	if !found {
 		a.Members, a.Keys, a.LeftOut = []string{""}, []string{""}, []string{""}
 		fill(reflect.ValueOf(&a.Origin).Elem(), r.Program)
+		a.Late = late.Marked()
+		a.Late.Words = r.Program
 		a.FinalScore, a.DecisionNote = &r.Score, r.Program
 	}
 	return a

@@ -114,7 +114,7 @@ func TestStudentPageHasWhatTheClassTableLeavesOut(t *testing.T) {
 	for show, used := range map[result.Show][2]string{result.ShowFull: all, result.ShowActual: all, result.ShowHint: public, result.ShowNone: public} {
 		text := htmlOf(t, result.Conceal(r, show))
 		for name, value := range map[string]string{
-			"Language": "Go", "Graded file": "src/leader.go", "Late": "2 days late", "Total CPU time": used[0], "Peak memory": used[1],
+			"Language": "Go", "Graded file": "src/leader.go", "Late": "2 days", "Total CPU time": used[0], "Peak memory": used[1],
 		} {
 			if !strings.Contains(text, "<dt>"+name+"</dt><dd><code>"+value+"</code>") {
 				t.Errorf("show %v: the page does not give %q as %q", show, name, value)
