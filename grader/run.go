@@ -76,8 +76,8 @@ type Options struct {
 	Local bool
 	// Warm and OpenWarm enable warm runs, in which one Python interpreter or JVM is kept running for many cases. Each such
 	// process needs a runner of its own, which must not share a [runner.Gate] with the ordinary runners. Warm is the runner
-	// for the first process. OpenWarm opens a runner for each further process, and grading closes those runners. OpenWarm gets
-	// the confinement of the ordinary runners, for [runner.Options.Known]. Either may be nil.
+	// for the first process. OpenWarm opens a runner for each further process, and grading closes those runners. Either may be
+	// nil. OpenWarm gets the confinement of the ordinary runners, for [runner.Options.Known].
 	Warm     runner.Runner
 	OpenWarm func(runner.Confinement) (runner.Runner, error)
 	// IsGrade says that the result is stored or handed out as a grade. A program then gets no warm runs if its output may

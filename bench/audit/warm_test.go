@@ -133,6 +133,6 @@ func checkProcesses(t *testing.T, tools *toolchain.Tools, track, folder string) 
 	}
 	// The first case is fresh, and two are confirmed. On a busy machine, one run may time out and need a new server.
 	if fresh.processes > 4 || warm.processes == 0 || warm.processes > 2 {
-		t.Errorf("%d cases took %d fresh processes and %d servers:\n%s", suite.Len(), fresh.processes, warm.processes, &log)
+		t.Errorf("the cases took %d fresh processes and %d servers:\n%s", fresh.processes, warm.processes, &log)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -29,21 +30,20 @@ func chosenNumbers(t *testing.T, exercise *gen.Exercise, seed uint64) string {
 		t.Fatal(err)
 	}
 	var numbers []string
-	numberOf, next := map[string]int{}, 0
+	var inputs []string // of the random traces, by number
 	for i, c := range suite.Cases {
 		if !*update && !bytes.Equal(stored[i].Input(), c.Trace.Input()) {
-			t.Fatalf("%s, seed %d: trace %d is not the one that the search chooses; run make golden", exercise.ID, seed, i)
+			t.Fatalf("%s, seed %d: the search chooses another trace %d; run make golden", exercise.ID, seed, i)
 		}
 		input := string(c.Trace.Input())
-		for _, found := numberOf[input]; !found; _, found = numberOf[input] {
-			candidate, err := gen.Candidate(exercise, options, next)
-			if err != nil || next > 100_000 {
+		for !slices.Contains(inputs, input) {
+			candidate, err := gen.Candidate(exercise, options, len(inputs))
+			if err != nil || len(inputs) > 10_000 {
 				t.Fatalf("%s, seed %d: trace %d is no random trace (%v)", exercise.ID, seed, i, err)
 			}
-			numberOf[string(candidate.Input())] = next
-			next++
+			inputs = append(inputs, string(candidate.Input()))
 		}
-		numbers = append(numbers, strconv.Itoa(numberOf[input]))
+		numbers = append(numbers, strconv.Itoa(slices.Index(inputs, input)))
 	}
 	return "[" + strings.Join(numbers, ", ") + "]"
 }

@@ -60,7 +60,8 @@ func TestFailedDriverIsLoggedWithItsStandardError(t *testing.T) {
 		var log strings.Builder
 		hosts := Hosts{First: brokenHost{&fakeHost{greeting: greeting}}}
 		session := NewSession(debuglog.NewContext(t.Context(), &log), hosts, pythonLaunch(pythonSpec("/python", "/main.py")), pythonSpec("/python", "/main.py"), runner.Limits{})
-		if _, err := session.newPool(false).run(nil, maxLifetime); err == nil || !strings.Contains(log.String(), "NameError: oops") {
+		_, err := session.newPool(false).run(nil, maxLifetime)
+		if err == nil || !strings.Contains(log.String(), "NameError: oops") {
 			t.Errorf("after %q: the error is %v, and the log %q", greeting, err, log.String())
 		}
 		session.Close()
