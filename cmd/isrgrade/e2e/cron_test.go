@@ -23,7 +23,8 @@ func TestIntegrationDocumentsShowACronJobThatNeedsNoEnvironment(t *testing.T) {
 	defer site.Close()
 	right, wrong := site.Enroll(fakemoodle.Student{First: "Ada"}), site.Enroll(fakemoodle.Student{First: "Ben"})
 	for user, reply := range map[int]string{right: "t=0 LEO=0 HW=0 ISR=1,2 WRITES=OK", wrong: "nothing"} {
-		site.HandIn(user, fakemoodle.Work{Files: fakemoodle.Files{"a.sh": "#!/bin/sh\nread line\necho " + reply + "\n"}})
+		program := "#!/bin/sh\nread line\necho " + reply + "\n"
+		site.HandIn(user, fakemoodle.Work{Files: fakemoodle.Files{"a.sh": program}})
 	}
 	home := t.TempDir()
 	writeFile(t, home, "replication/cases/one.trace", "LAG_MAX 1000\nMIN_ISR 1\nREPLICAS 1 2\nt=0 STATUS\n")

@@ -138,7 +138,8 @@ func MoodleSurprises(out io.Writer, r moodleroute.Result, book grades.Grades, co
 	if ids != nil {
 		l.line("No further grade is sent until you answer. Find the cause in Moodle, and restore what is lost.")
 		l.offer("To leave Moodle as it then is", Verify, "--accept", strings.Join(ids, ","))
-		l.offer("To go on sending, with the final score in place of any other grade", Write, "--replace", strings.Join(ids, ","))
+		const sentence = "To go on sending, with the final score in place of any other grade"
+		l.offer(sentence, Write, "--replace", strings.Join(ids, ","))
 	}
 }
 

@@ -78,8 +78,8 @@ func (from Source) update(ctx context.Context, dir string, earlier Earlier, isLa
 	return d.removeOthers(dir)
 }
 
-// fetch downloads what has changed, and describes the class. If Moodle refuses the files of only some submissions, their
-// authors are listed as students without a program. A missing file counts as such a refusal only in the last reading.
+// fetch downloads what has changed, and describes the class. If Moodle refuses the files of only some submissions,
+// their authors are listed as students without a program. A missing file is such a refusal only in the last reading.
 func (from Source) fetch(
 	ctx context.Context, dir string, r reading, earlier Earlier, isLastReading bool,
 ) (*description, error) {

@@ -25,7 +25,7 @@ type Assignment struct {
 	SubmissionDrafts                   Flag   // whether students must press Submit
 	GradePenalty                       Flag   // whether Moodle may deduct points for late work
 	MaxAttempts                        int    // -1 for no limit, and 0 if unknown
-	AttemptReopenMethod                string // "manual", "automatic" or "untilpass"; "none" in older releases; "" if unknown
+	AttemptReopenMethod                string // "manual", "automatic", "untilpass", formerly "none"; "" if unknown
 	Configs                            []config
 
 	// Only a teacher who may edit the assignment sees these two.

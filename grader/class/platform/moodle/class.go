@@ -37,7 +37,7 @@ type Student struct {
 	HasSuspendedAccount bool  `json:"suspended"`
 	RecordID            int64 // under blind marking, Number or -1
 
-	// Number is the N of "Participant N" in Moodle's downloads. It is 0 until Moodle has needed one, or if it is hidden.
+	// Number is the N of "Participant N" in Moodle's downloads. It is 0 while Moodle has none, or hides it.
 	Number        int64            `json:"-"`
 	Newest        SubmissionRecord `json:"-"` // the student's or group's newest attempt, which may be empty
 	Work          SubmissionRecord `json:"-"` // the newest attempt that has work, or the zero value

@@ -25,8 +25,8 @@ const (
 	ErrNoStudents        Error = "Moodle lists no student whom this account may grade"
 	ErrFilteredOut       Error = "Moodle hides the students who fail your filter on its page Submissions, so clear that"
 	ErrNotSaved          Error = "Moodle did not save the grade"
-	ErrRubric            Error = "the assignment on Moodle is graded by a rubric or a marking guide, and isrgrade gives points; " +
-		`in its settings, choose the method "Simple direct grading"`
+	ErrRubric            Error = "the assignment on Moodle is graded by a rubric or a marking guide, " +
+		`and isrgrade gives points; in its settings, choose the method "Simple direct grading"`
 	ErrBusy        Error = "Moodle takes no more requests for now"
 	ErrFileChanged Error = "a file is not the one that Moodle has listed"
 	ErrTooLarge    Error = "a file or reply is too large"

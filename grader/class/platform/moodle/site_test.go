@@ -134,7 +134,8 @@ func TestThePauseThatASiteAsksFor(t *testing.T) {
 	for text, want := range map[string]time.Duration{
 		"8": 8 * time.Second, "Sat, 09 Jan 2027 10:01:00 GMT": time.Minute, "": 0, "soon": 0,
 	} {
-		if got := retryAfter(http.Header{"Retry-After": {text}, "Date": {"Sat, 09 Jan 2027 10:00:00 GMT"}}); got != want {
+		header := http.Header{"Retry-After": {text}, "Date": {"Sat, 09 Jan 2027 10:00:00 GMT"}}
+		if got := retryAfter(header); got != want {
 			t.Errorf("%q: got %v, want %v", text, got, want)
 		}
 	}
