@@ -150,7 +150,8 @@ func TestTheEarliestBrokenRuleIsTaughtAndTheOthersAreListed(t *testing.T) {
 	r := withBrokenRules()
 	r.Locations = []result.Location{{File: "main.py", Line: 9, Evidence: result.EvidenceWarning, Source: "x", Message: "odd", Fault: "rule-hw-waits"}}
 	text := textOf(t, r, report.TextOptions{})
-	wantParts(t, sectionOf(text, "the HW waits (breaks the rule hw-waits)"), "It raised the HW to 7.", "rule      The HW waits.",
+	wantParts(t, sectionOf(text, "the HW waits (breaks the rule hw-waits)"), "It raised the HW to 7.",
+		"rule      The HW waits.",
 		"HW=7", "9 | x")
 	wantParts(t, sectionOf(text, "Summary"), "(shrink-at-limit, likely)", "--verbose shows the inputs")
 	wantParts(t, sectionOf(text, "Summary"), "the HW waits (breaks the rule", "hw-waits)", "Where to look: main.py:9")

@@ -187,7 +187,8 @@ func TestAReportUsesNoNameThatItDoesNotShow(t *testing.T) {
 		} {
 			text := strings.Join(strings.Fields(render(t, write)), " ")
 			for _, match := range used.FindAllStringSubmatch(text, -1) {
-				if !regexp.MustCompile(`(\(|\(breaks the rule )` + match[1] + `[,)]`).MatchString(used.ReplaceAllString(text, "")) {
+				name := regexp.MustCompile(`(\(|\(breaks the rule )` + match[1] + `[,)]`)
+				if !name.MatchString(used.ReplaceAllString(text, "")) {
 					rt.Fatalf("no finding has the name in %q:\n%s", match[0], text)
 				}
 			}

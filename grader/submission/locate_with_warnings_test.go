@@ -18,7 +18,8 @@ func TestALineThatIsShownKeepsItsWarning(t *testing.T) {
 		shown := result.Location{File: "a.c", Line: 3, Evidence: evidence}
 		all := withWarnings([]result.Location{shown}, []result.Location{warning(9), warning(3)})
 		shown.Warning = "odd"
-		if got := bestLocations(all, false /* showFix */); !slices.Equal(got, append([]result.Location{shown}, others...)) {
+		got := bestLocations(all, false /* showFix */)
+		if !slices.Equal(got, append([]result.Location{shown}, others...)) {
 			t.Errorf("%s: got %+v", evidence, got)
 		}
 	}

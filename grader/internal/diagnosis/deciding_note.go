@@ -48,8 +48,9 @@ func (s *subject) markDecidingNotes(d *Diagnosis) error {
 // lastCause returns the position, from 1, of the last event before the wrong reply, or else of the last earlier command
 // that leads to the wrong value.
 //
-// An event is a command whose notes are about none of the usual rules, such as an answer of the controller or a rejected
-// fetch. [leadingNotes] cannot tell whether it leads to the wrong value, but a minimal example has it only if it does.
+// An event is a command whose notes are about none of the usual rules, such as an answer of the controller or a
+// rejected fetch. [leadingNotes] cannot tell whether it leads to the wrong value, but a minimal example has it only if
+// it does.
 func lastCause(trace *cases.Trace, example *result.Counterexample) int {
 	wrong := example.Difference.Step
 	all := notesUpTo(trace, wrong)
@@ -88,7 +89,7 @@ func actingStep(trace *cases.Trace, example *result.Counterexample, mutant refer
 	return step
 }
 
-// markNote marks the last note on a command, which gives its outcome. If [leadingNotes] has kept none, it adds that note.
+// markNote marks the last note on a command, which gives its outcome. It adds that note if the example lacks it.
 func markNote(trace *cases.Trace, example *result.Counterexample, step int) {
 	at := slices.IndexFunc(example.Notes, func(note result.Note) bool { return note.Step > step })
 	if at < 0 {

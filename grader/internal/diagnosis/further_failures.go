@@ -51,7 +51,8 @@ func (s *subject) unshownFailure(d *Diagnosis, run *trial.Run) string {
 		return ""
 	}
 	isShown := func(e result.Example) bool { return e.Difference != nil && e.Difference.Title == difference.Title }
-	if slices.ContainsFunc(d.Examples(), isShown) || s.Engine().Shows(s.shownFaults(d), prefixOf(run.Trace, difference.Step)) {
+	untilWrong := prefixOf(run.Trace, difference.Step)
+	if slices.ContainsFunc(d.Examples(), isShown) || s.Engine().Shows(s.shownFaults(d), untilWrong) {
 		return ""
 	}
 	return difference.Title

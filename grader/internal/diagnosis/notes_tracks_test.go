@@ -36,7 +36,8 @@ func TestSampledTheShortestReportExplainsTheWrongValueAndTheDecidingCommand(t *t
 			t.Run(mistake.ID, func(t *testing.T) {
 				t.Parallel()
 				checkNotes(t, suite, reference.Mutation{Entry: entry})
-				checkNotes(t, suite, reference.Mutation{Entry: min(entry, partner)}, reference.Mutation{Entry: max(entry, partner)})
+				first, second := min(entry, partner), max(entry, partner)
+				checkNotes(t, suite, reference.Mutation{Entry: first}, reference.Mutation{Entry: second})
 			})
 		}
 	})
@@ -50,7 +51,8 @@ func checkNotes(t *testing.T, suite *testSuite, mistakes ...reference.Mutation) 
 			continue
 		}
 		notes := e.MainNotes(0)
-		shown := fmt.Sprintf("%s\n%s%q instead of %q has the notes %v", f.Heading(), e.InputText(), e.Actual, e.Expected, notes)
+		shown := fmt.Sprintf("%s\n%s%q instead of %q has the notes %v",
+			f.Heading(), e.InputText(), e.Actual, e.Expected, notes)
 		explains := func(note findings.InputNote) bool { return wordsOfField[e.Field].MatchString(note.Text) }
 		if wordsOfField[e.Field] != nil && !slices.ContainsFunc(notes, explains) {
 			t.Errorf("no note is about %s: %s", e.Field, shown)
@@ -59,7 +61,8 @@ func checkNotes(t *testing.T, suite *testSuite, mistakes ...reference.Mutation) 
 			if claim.ID != f.ID {
 				continue
 			}
-			at := decidingCommand(t, suite, e, reference.Mutation{Entry: suite.exercise.Find(claim.ID), Variant: claim.Variant})
+			mistake := reference.Mutation{Entry: suite.exercise.Find(claim.ID), Variant: claim.Variant}
+			at := decidingCommand(t, suite, e, mistake)
 			if !slices.ContainsFunc(notes, func(note findings.InputNote) bool { return note.Index == at }) {
 				t.Errorf("%q has no note: %s", e.Input[at], shown)
 			}

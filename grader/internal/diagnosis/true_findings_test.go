@@ -37,7 +37,8 @@ func gradeReplacing(t *testing.T, track string, replacements ...string) result.R
 func TestAFaultOfOutputIsOnlyWhatTheRunsShow(t *testing.T) {
 	for _, test := range []struct{ name, pattern, with, want string }{
 		{"an empty change, and none elsewhere", `PENDING=\+\d+`, "PENDING=-", "the program prints a wrong PENDING"},
-		{"an empty change in place of none", `PENDING=none (VERSION=3)`, "PENDING=- $1", "the program prints a wrong PENDING"},
+		{"an empty change in place of none", `PENDING=none (VERSION=3)`, "PENDING=- $1",
+			"the program prints a wrong PENDING"},
 		{"never none", `PENDING=none`, "PENDING=-", "the program prints `PENDING=-` instead of `PENDING=none`"},
 		{"a wrong value in a wrong form", `WRITES=NOT_ENOUGH_REPLICAS`, "WRITES=ok",
 			"the program prints `WRITES=ok` in the wrong format"},

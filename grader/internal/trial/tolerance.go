@@ -64,7 +64,8 @@ func rightEmptyFields(runs []Run) map[string]bool {
 		for _, reply := range r.Output.Replies {
 			for _, fault := range reply.Faults {
 				if _, isKnown := printed[fault.Want]; !isKnown && fault.IsEmptyValue() {
-					printed[fault.Want] = slices.ContainsFunc(runs, func(r Run) bool { return r.printsWord(fault.Want) })
+					printsIt := func(r Run) bool { return r.printsWord(fault.Want) }
+					printed[fault.Want] = slices.ContainsFunc(runs, printsIt)
 				}
 			}
 		}
