@@ -85,8 +85,11 @@ func writeOpenEntries(out io.Writer, book grades.Grades) {
 	shown, others := open.SplitForFill()
 	writeAttention(out, shown, book.Folder())
 	if others > 0 {
-		fmt.Fprintf(out, "%s your attention; for the list, run: %s\n",
-			textfmt.Plural(others, "other entry needs", "other entries need"),
+		count := textfmt.Plural(others, "other entry needs", "other entries need")
+		if shown == nil {
+			count = textfmt.Plural(others, "entry needs", "entries need")
+		}
+		fmt.Fprintf(out, "%s your attention; for the list, run: %s\n", count,
 			textfmt.Visible(suggest.Command("decide %s", book.Folder())))
 	}
 }
