@@ -44,7 +44,7 @@ func (r *Roster) Join(submissions []students.Student) *students.RosterGaps {
 		whose := matcher.Whose(submission, func(at int) []string { return submissionIDs[at] })
 		gaps.Unknown[i].Note = wording.JoinWith("; ", gaps.Unknown[i].Note, whose)
 		if ids := r.namedBy(submission, submissionIDs); ids != nil {
-			gaps.Named = append(gaps.Named, students.Naming{gaps.Unknown[i].ID, ids})
+			gaps.Named = append(gaps.Named, students.Naming{Submission: gaps.Unknown[i].ID, IDs: ids})
 		}
 	}
 	for i, ids := range submissionIDs {
