@@ -35,6 +35,8 @@ var homes = map[string][]string{
 	"Submission": {"runner/toolchain", "grader/internal/intake", "grader/class/collect"}, // one concept, in three layers
 	"Run":        {"grader/internal/trial"},
 	"Class":      nil,
+	"Student":    {"grader/class/record/students"},
+	"Person":     {"grader/class/record/students"},
 	"Decision":   {"grader/class/record/decision"},
 	"Assessment": {"grader/class/record/assessment"},
 }

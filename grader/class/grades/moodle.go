@@ -29,7 +29,7 @@ func (b Grades) IsFromMoodle() bool { return b.Run.IsFromMoodle }
 
 // MoodleStudents returns who each student of a class is in the output folder, by user id. The error is a *refusal.Error
 // if the folder belongs to another assignment, or if its last run graded files, whose versions are not known.
-func (b Grades) MoodleStudents(live *moodle.ClassState) (map[int64]moodleroute.Person, error) {
+func (b Grades) MoodleStudents(live *moodle.ClassState) (map[int64]moodleroute.User, error) {
 	if err := b.Run.CheckMoodle(b.out, live.Address.String()); err != nil {
 		return nil, err
 	}
@@ -49,9 +49,9 @@ func (b Grades) MoodleStudents(live *moodle.ClassState) (map[int64]moodleroute.P
 	absentID := session.AbsentIDFunc(b.Run.Submissions, session.LoadState(b.out).StoredRoster().Listed().Missing(b.Run.Roster))
 	earlier := mirror.Earlier{Submissions: b.Run.Submissions, Gone: b.Run.Gone, Rows: b.Store.Rows}
 	earlier.RecallNumbers(live)
-	all := map[int64]moodleroute.Person{}
+	all := map[int64]moodleroute.User{}
 	for user, person := range earlier.People(live) {
-		student := moodleroute.Person{Student: person.Student()}
+		student := moodleroute.User{Student: person.Student()}
 		student.ID = absentID(student.Student)
 		if person.Number != "" {
 			student.Keys = append(student.Keys, uploaded.ParticipantKey(person.Number))
@@ -83,7 +83,7 @@ func (b Grades) ReadMoodle(ctx context.Context, client *moodle.Client, tracks re
 		return nil, err
 	}
 	in.IsUnedited = pages.UneditedFunc(out)
-	in.ReadClass = func(ctx context.Context) (*moodle.ClassState, map[int64]moodleroute.Person, error) {
+	in.ReadClass = func(ctx context.Context) (*moodle.ClassState, map[int64]moodleroute.User, error) {
 		live, err := client.Class(ctx, address.Module)
 		if err != nil {
 			return nil, nil, err

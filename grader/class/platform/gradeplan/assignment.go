@@ -10,7 +10,7 @@ import (
 type Assignment struct {
 	Max       result.Points // 0 if the platform states none
 	Features  Features
-	Students  []Student
+	Students  []Recipient
 	Directory Directory
 }
 
@@ -32,8 +32,8 @@ type Features struct {
 	Attempts *AttemptRules
 }
 
-// A Student is one person who gets a grade. Each member of a group is one.
-type Student struct {
+// A Recipient is one person who gets a grade. Each member of a group is one.
+type Recipient struct {
 	// Ref has the student's name and keys, and what the [History] is to keep about the work. The plan sets its ID.
 	Ref uploaded.Row
 	// ShownID is the first key as the platform writes it, by which the user may name the student too.
@@ -50,12 +50,12 @@ type Student struct {
 }
 
 // isBlank reports whether the platform shows nothing at all in place of the grade.
-func (s Student) isBlank() bool {
+func (s Recipient) isBlank() bool {
 	return s.Grade.Points == nil && s.Grade.Text == "" && !s.Status.NeedsGrade
 }
 
 // Has reports whether the student's grade is the given points, at the platform's precision.
-func (s Student) Has(points result.Points) bool {
+func (s Recipient) Has(points result.Points) bool {
 	return s.Grade.Points != nil && s.Grade.Agrees(points, s.Grade.Max)
 }
 

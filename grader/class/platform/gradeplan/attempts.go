@@ -76,7 +76,7 @@ func (p *planner) holdsDraft(it *Item) bool {
 	}
 	rules := p.Features.Attempts
 	if rules == nil { // Only a reopened attempt shows that the assignment has several.
-		return slices.ContainsFunc(p.Students, func(s Student) bool { return s.Status.IsReopened })
+		return slices.ContainsFunc(p.Students, func(s Recipient) bool { return s.Status.IsReopened })
 	}
 	base := p.recall(it.Ref).Base
 	isTakenBack := it.Grade.Points != nil && base.MayReplace(it.Grade) && !base.IsOfDraft(it.Grade)

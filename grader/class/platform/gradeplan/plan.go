@@ -44,7 +44,7 @@ func (a Author) Person() students.Person {
 
 // An Item is the plan for one student.
 type Item struct {
-	Student
+	Recipient
 	Work
 	Known uploaded.Row // what the history has about the student, with the present status
 	Next  uploaded.Row // what it is to have under each of the IDs, once the plan is carried out
@@ -100,7 +100,7 @@ const (
 	Accepted         // it differs, and the user has said that the platform is right
 	Excused          // the platform has excused the student
 	Reopened         // the score was written for an earlier attempt, and the new one stays empty
-	LeftOut          // see [Student.IsOutdated]; the grade and its history stay as they are
+	LeftOut          // see [Recipient.IsOutdated]; the grade and its history stay as they are
 )
 
 // A planner holds the arguments of [Make], and what follows from them for the whole class.
@@ -123,7 +123,7 @@ func Make(assignment Assignment, class ClassWork, history History, choices Choic
 	p := &planner{Assignment: assignment, class: class, history: history, choices: choices}
 	p.recall = history.Rows.Updater()
 	for _, student := range p.Students {
-		p.plan.Items = append(p.plan.Items, Item{Student: student})
+		p.plan.Items = append(p.plan.Items, Item{Recipient: student})
 	}
 	p.assignWork()
 	p.conclude()

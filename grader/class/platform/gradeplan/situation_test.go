@@ -89,13 +89,13 @@ func (s situation) plan(t *testing.T) gradeplan.Plan {
 }
 
 func (s situation) tryPlan() (gradeplan.Plan, error) {
-	a := gradeplan.Assignment{Students: []gradeplan.Student{s.ann()}, Directory: onlyAnn{}}
+	a := gradeplan.Assignment{Students: []gradeplan.Recipient{s.ann()}, Directory: onlyAnn{}}
 	a.Max = cmp.Or(s.max, result.Hundred)
 	if s.noMax {
 		a.Max = 0
 	}
 	if s.bo != nil {
-		a.Students = append(a.Students, gradeplan.Student{Ref: uploaded.Row{Keys: []string{"6"}}, Status: *s.bo})
+		a.Students = append(a.Students, gradeplan.Recipient{Ref: uploaded.Row{Keys: []string{"6"}}, Status: *s.bo})
 		a.Directory = answers{match: gradeplan.Match{Students: []int{0, 1}}}
 	}
 	if s.directory != nil {
@@ -137,8 +137,8 @@ func (s situation) written(t *testing.T) string {
 	return ""
 }
 
-func (s situation) ann() gradeplan.Student {
-	ann := gradeplan.Student{
+func (s situation) ann() gradeplan.Recipient {
+	ann := gradeplan.Recipient{
 		Ref: uploaded.Row{Name: "Ann Ash", Keys: []string{"5"}}, ShownID: "5", Version: s.modified,
 		IsLocked: s.locked, IsStaff: s.testStudent, IsOutdated: s.outdated,
 	}

@@ -46,7 +46,7 @@ func (l *List) readDueDates() {
 }
 
 // extendedDue returns the due date of a student with an extension, given the state of the date without it.
-func (s Student) extendedDue(without gradeplan.DueState) gradeplan.Due {
+func (s StudentRow) extendedDue(without gradeplan.DueState) gradeplan.Due {
 	due := gradeplan.Due{State: s.shownDueState(), IsOwn: true, HasExtension: true}
 	isBeforeGrade := func(part string) bool { return uploaded.IsEarlier(part, s.GradeDate) }
 	if slices.ContainsFunc(statusParts(s.Status.Text), isBeforeGrade) {
@@ -60,7 +60,7 @@ func (s Student) extendedDue(without gradeplan.DueState) gradeplan.Due {
 
 // shownDueState returns what the status says about the date by which Moodle calls the row overdue. That is the
 // extension, even if it is the earlier date.
-func (s Student) shownDueState() gradeplan.DueState {
+func (s StudentRow) shownDueState() gradeplan.DueState {
 	if s.Status.Work != gradeplan.NoWork {
 		return gradeplan.DueUnknown
 	}

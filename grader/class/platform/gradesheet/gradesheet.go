@@ -20,9 +20,9 @@ import (
 type List struct {
 	Separator string // between the cells of a CSV file
 	Header    table.Row
-	Rows      []table.Row // all rows below the header, except the rows of sums at the end
-	Students  []Student   // the rows that have an id
-	Worksheet Worksheet   // the indices of the columns that only Moodle's grading worksheet has
+	Rows      []table.Row  // all rows below the header, except the rows of sums at the end
+	Students  []StudentRow // the rows that have an id
+	Worksheet Worksheet    // the indices of the columns that only Moodle's grading worksheet has
 	columns   columns
 	// In Moodle's grading worksheet, ids look like "Participant 501". participantPrefix holds that
 	// word, in the worksheet's language, and participants indexes the rows by the number. Both are
@@ -31,8 +31,8 @@ type List struct {
 	participants      keyColumn
 }
 
-// Student is one student of a roster or grade sheet. It is read from a row that has an id, a login or an email address.
-type Student struct {
+// A StudentRow is a row of a roster or grade sheet that has an id, a login or an email address.
+type StudentRow struct {
 	Row         table.Row
 	DisplayID   string   // the first of the student's ids, exactly as the table writes it
 	Keys        []string // ids, logins and email addresses
@@ -136,7 +136,7 @@ func (l *List) add(row table.Row) *inputfile.Error {
 		return inputfile.ErrorAt(row.Line, what, "put quotes around a cell that contains the separator")
 	}
 	c := l.columns
-	student := Student{Row: row, Identifier: row.Text(c.identifier)}
+	student := StudentRow{Row: row, Identifier: row.Text(c.identifier)}
 	if c.late >= 0 {
 		student.Status.Late = late.FromCell(row.Text(c.late))
 		student.SubmissionID, student.Commit = row.Text(c.submissionID), row.Text(c.commit)
@@ -170,7 +170,7 @@ func (l *List) add(row table.Row) *inputfile.Error {
 }
 
 // isTestStudent recognizes Canvas's test student. Unlike a real student of that name, it has no id in the school's system.
-func (l *List) isTestStudent(student Student) bool {
+func (l *List) isTestStudent(student StudentRow) bool {
 	c := l.columns
 	isCanvas := c.hasCanvasIDs() || NormalizeTitle(l.Header.Text(c.name)) == "student"
 	hasSchoolID := slices.ContainsFunc(c.keysTitled("sis user id"), func(key keyColumn) bool { return student.Row.Text(key.index) != "" })
@@ -203,7 +203,7 @@ func (l *List) findParticipants() {
 func (l *List) ParticipantPrefix() string { return l.participantPrefix }
 
 // ParticipantNumber returns the number in an id such as "Participant 501", or "" if the student has no such id.
-func (s Student) ParticipantNumber() string {
+func (s StudentRow) ParticipantNumber() string {
 	id := cmp.Or(s.Identifier, s.Row.Text(0))
 	if word := participantWord(id); word != "" {
 		return id[len(word):]
@@ -212,7 +212,7 @@ func (s Student) ParticipantNumber() string {
 }
 
 // GroupCells returns a student's cells in the columns that may hold the group.
-func (l *List) GroupCells(student Student) (cells []string) {
+func (l *List) GroupCells(student StudentRow) (cells []string) {
 	for _, at := range l.columns.groups {
 		cells = append(cells, student.Row.Text(at))
 	}

@@ -22,7 +22,7 @@ func (l *List) namedIn(s Author) []int {
 		user, _, _ := strings.Cut(key, "@")
 		return len(words(user)) > 0 && strings.Contains(idPhrase, phrase(user))
 	}
-	return l.studentsWhere(func(student Student) bool {
+	return l.studentsWhere(func(student StudentRow) bool {
 		hasName := max(idAsName.compare(student.parsedName), name.compare(student.parsedName)) >= nameExtends
 		return hasName || slices.ContainsFunc(student.Keys, isInID)
 	})

@@ -231,7 +231,7 @@ func (l *List) PossibleAuthors(s Author) []int {
 // uses the last one that contains the name.
 func (l *List) groupMembers(group string) []int {
 	for _, at := range slices.Backward(l.columns.groups) {
-		if found := l.studentsWhere(func(student Student) bool { return sameGroup(group, student.Row.Text(at)) }); found != nil {
+		if found := l.studentsWhere(func(student StudentRow) bool { return sameGroup(group, student.Row.Text(at)) }); found != nil {
 			return found
 		}
 	}
@@ -239,7 +239,7 @@ func (l *List) groupMembers(group string) []int {
 }
 
 // studentsWhere returns the indices of the students for whom fits returns true.
-func (l *List) studentsWhere(fits func(Student) bool) []int {
+func (l *List) studentsWhere(fits func(StudentRow) bool) []int {
 	var found []int
 	for i, student := range l.Students {
 		if fits(student) {
@@ -286,7 +286,7 @@ func (m Matcher) brightspace(s Author, name string) Match {
 	if len(match.Students) > 0 {
 		return match
 	}
-	switch named := m.list.studentsWhere(func(student Student) bool { return sameName(name, student.Name) }); len(named) {
+	switch named := m.list.studentsWhere(func(student StudentRow) bool { return sameName(name, student.Name) }); len(named) {
 	case 0:
 		return match
 	case 1:

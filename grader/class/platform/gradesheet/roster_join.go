@@ -137,7 +137,7 @@ func (r *Roster) withoutZero(
 
 // latenessOfVersion returns what a row of the roster says about the lateness of a submission. That is nothing if the row names
 // another version of the work.
-func latenessOfVersion(row Student, submission students.Student) late.Lateness {
+func latenessOfVersion(row StudentRow, submission students.Student) late.Lateness {
 	number, isOfGradescope := strings.CutPrefix(path.Base(submission.Program), "submission_")
 	isOtherUpload := isOfGradescope && row.SubmissionID != "" && row.SubmissionID != number
 	isOtherCommit := row.Commit != "" && !strings.Contains(row.Commit, submission.Version.Commit)

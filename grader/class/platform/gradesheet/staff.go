@@ -9,7 +9,7 @@ import (
 
 // MustHandIn reports whether a row stands for somebody who is missing without a submission. Staff and Canvas's test
 // student are not.
-func (l *List) MustHandIn(student Student) bool { return !student.IsTest && !l.isStaff(student.Row) }
+func (l *List) MustHandIn(student StudentRow) bool { return !student.IsTest && !l.isStaff(student.Row) }
 
 // roleColumn returns the index of the column with each person's role in the course, or -1.
 func (l *List) roleColumn() int {

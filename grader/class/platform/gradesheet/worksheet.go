@@ -242,7 +242,7 @@ func ParseNumber(text string) (float64, bool) {
 }
 
 // fillStudent fills in the fields of a student that come from the worksheet's columns.
-func (w Worksheet) fillStudent(student *Student) {
+func (w Worksheet) fillStudent(student *StudentRow) {
 	status := &student.Status
 	status.Text = student.Row.Text(w.statusColumn)
 	state := stateOf(status.Text)

@@ -64,7 +64,7 @@ func (r reading) describe(earlier Earlier) *description {
 }
 
 // whyNoProgram returns why a student's work cannot be graded, or "".
-func whyNoProgram(s moodle.Student) string {
+func whyNoProgram(s moodle.Participant) string {
 	switch files := s.Work.Files(); {
 	case s.Refusal != nil:
 		return "the work cannot be read: " + s.Refusal.Error()
@@ -86,7 +86,7 @@ func sizeOf(files []moodle.File) (size int64) {
 }
 
 // whyNoZero returns why the plan of grades would give a student without work no zero, or "".
-func (r reading) whyNoZero(s moodle.Student) string {
+func (r reading) whyNoZero(s moodle.Participant) string {
 	if s.Work.HasWork() { // whyNoProgram gives the reason
 		return ""
 	}
@@ -105,7 +105,7 @@ func (d *description) addMissing(person students.Student, note, whyNoZero string
 	}
 }
 
-func addAuthor(submission *students.Student, person students.Student, s moodle.Student, isGroup bool) {
+func addAuthor(submission *students.Student, person students.Student, s moodle.Participant, isGroup bool) {
 	submission.Keys = lists.AppendNew(submission.Keys, person.Keys...)
 	if !isGroup {
 		submission.Name, submission.Email = person.Name, person.Email
@@ -119,7 +119,7 @@ func addAuthor(submission *students.Student, person students.Student, s moodle.S
 
 // addStatus notes whether the work is a draft, and how late it is for one of its authors. If that student's date
 // cannot be read, unchanged work stays as late as it was.
-func (d *description) addStatus(submission *students.Student, s moodle.Student, r reading, earlier Earlier) {
+func (d *description) addStatus(submission *students.Student, s moodle.Participant, r reading, earlier Earlier) {
 	if s.Work.IsDraft() {
 		d.Gaps.Drafts = lists.AppendNew(d.Gaps.Drafts, students.Person{ID: submission.ID})
 	}

@@ -65,7 +65,7 @@ func TestWhatIsSaidOfAStudent(t *testing.T) {
 			facts{isMissing: true, note: "handed in more than 128 MiB, which is not downloaded"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			class := &moodle.ClassState{DueDate: due, Students: []moodle.Student{{UserID: 5, Number: 9, Work: c.work}}}
+			class := &moodle.ClassState{DueDate: due, Students: []moodle.Participant{{UserID: 5, Number: 9, Work: c.work}}}
 			class.Students[0].Submitted, class.Students[0].IsSuspended = moodle.No, moodle.No
 			d := reading{class, c.due, due.Add(24 * time.Hour)}.describe(Earlier{Submissions: c.earlier})
 			got := facts{isDraft: d.Gaps.Drafts != nil, noZero: d.Gaps.WithoutZero != nil}
@@ -82,17 +82,17 @@ func TestWhatIsSaidOfAStudent(t *testing.T) {
 }
 
 func TestIDsAndFolders(t *testing.T) {
-	ada := moodle.Student{UserID: 5, FullName: "Ada_L", Number: 9, GroupID: 2, GroupName: "Red"}
+	ada := moodle.Participant{UserID: 5, FullName: "Ada_L", Number: 9, GroupID: 2, GroupName: "Red"}
 	blindTeams := moodle.Assignment{TeamSubmission: true, BlindMarking: true}
 	plain, teams := moodle.Assignment{}, moodle.Assignment{TeamSubmission: true}
 	for name, c := range map[string]struct {
 		assignment moodle.Assignment
-		student    moodle.Student
+		student    moodle.Participant
 		earlier    students.Student
 		id, folder string
 	}{
 		"a participant": {plain, ada, students.Student{}, "9", "Ada L_9"},
-		"without a number": {plain, moodle.Student{UserID: 5, FullName: "Ada"}, students.Student{}, "u5",
+		"without a number": {plain, moodle.Participant{UserID: 5, FullName: "Ada"}, students.Student{}, "u5",
 			"Ada_u5"},
 		"got a number since":     {plain, ada, students.Student{ID: "u5", Program: "x"}, "u5", "Ada L_9"},
 		"had only points before": {plain, ada, students.Student{ID: "u5"}, "9", "Ada L_9"},
@@ -100,9 +100,9 @@ func TestIDsAndFolders(t *testing.T) {
 			"Participant_9"},
 		"a group":       {teams, ada, students.Student{ID: "u5", Program: "x"}, "2", "Red_2"},
 		"a blind group": {blindTeams, ada, students.Student{}, "2", "Red_2"},
-		"the default group": {teams, moodle.Student{UserID: 5}, students.Student{}, "Default group",
+		"the default group": {teams, moodle.Participant{UserID: 5}, students.Student{}, "Default group",
 			"Default group"},
-		"in German": {teams, moodle.Student{UserID: 5},
+		"in German": {teams, moodle.Participant{UserID: 5},
 			students.Student{ID: "Standard", Program: "Standard_assignsubmission_file"}, "Standard", "Standard"},
 	} {
 		earlier := Earlier{Gone: []students.Student{c.earlier}}
@@ -114,7 +114,7 @@ func TestIDsAndFolders(t *testing.T) {
 }
 
 func TestTheRosterHasEachPersonsKeys(t *testing.T) {
-	class := &moodle.ClassState{Students: []moodle.Student{
+	class := &moodle.ClassState{Students: []moodle.Participant{
 		{UserID: 5, Number: 9, Email: "ada@example.com"}, {UserID: 6, Number: 10, Email: "family@example.com"},
 		{UserID: 7, Email: "Family@example.com", FullName: "a,\"b\n"}, {UserID: 8, Number: 11},
 	}}
@@ -168,7 +168,7 @@ func TestFilesAreLinkedByNumberOrNotAtAll(t *testing.T) {
 			true},
 	} {
 		class := &moodle.ClassState{TeamSubmission: c.isTeam, IsPartial: c.isPartial, Numbers: []int64{9, 10}}
-		class.Students = []moodle.Student{{UserID: 5, FullName: "Ada", Number: 9, GroupID: 2, GroupName: "Red"}}
+		class.Students = []moodle.Participant{{UserID: 5, FullName: "Ada", Number: 9, GroupID: 2, GroupName: "Red"}}
 		earlier := Earlier{Submissions: []students.Student{c.graded}}
 		earlier.Rows = uploaded.Rows{{Snapshot: uploaded.Snapshot{Participant: c.participant}}}
 		if err := earlier.checkLinks(class); (err == nil) != c.isLinked {

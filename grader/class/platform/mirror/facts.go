@@ -14,7 +14,7 @@ func Features() gradeplan.Features {
 
 // StatusOf returns what Moodle says about a student's work and enrolment. The argument due is the student's own due
 // date, or nil if that is not known.
-func StatusOf(a moodle.Assignment, s moodle.Student, due *time.Time, now time.Time) gradeplan.Status {
+func StatusOf(a moodle.Assignment, s moodle.Participant, due *time.Time, now time.Time) gradeplan.Status {
 	status := gradeplan.Status{Attempt: s.Newest.Attempt, IsReopened: s.Newest.Attempt > 0 && !s.Newest.HasWork()}
 	switch {
 	case s.Work.IsDraft():

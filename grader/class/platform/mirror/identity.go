@@ -26,8 +26,8 @@ type Earlier struct {
 	Rows              uploaded.Rows
 }
 
-// A Person is a student under the names that a roster has.
-type Person struct {
+// An Identity is a student under the names that a roster has.
+type Identity struct {
 	FirstKey    string // by which a worksheet has known the student in place of Number, such as an id number; or ""
 	Number      string // the N of "Participant N"; "" while Moodle has none
 	User        string // see [downloadname.UserID]
@@ -35,14 +35,14 @@ type Person struct {
 }
 
 // Student returns the person as a student without a submission.
-func (p Person) Student() students.Student {
+func (p Identity) Student() students.Student {
 	keys := lists.AppendNew(nil, p.FirstKey, p.Number, p.User, p.Email)
 	keys = slices.DeleteFunc(keys, func(key string) bool { return key == "" })
 	return students.Student{ID: keys[0], Name: p.Name, Email: p.Email, Keys: keys}
 }
 
 // People returns the students of a class by their user ids. An address that several share identifies nobody.
-func (e Earlier) People(class *moodle.ClassState) map[int64]Person {
+func (e Earlier) People(class *moodle.ClassState) map[int64]Identity {
 	firstKeys, owners := map[string]string{}, map[string]int{}
 	for _, row := range e.Rows {
 		if key := cmp.Or(row.Keys...); key != row.Snapshot.Participant {
@@ -52,9 +52,9 @@ func (e Earlier) People(class *moodle.ClassState) map[int64]Person {
 	for _, s := range class.Students {
 		owners[strings.ToLower(s.Email)]++
 	}
-	people := map[int64]Person{}
+	people := map[int64]Identity{}
 	for _, s := range class.Students {
-		person := Person{User: downloadname.UserID(s.UserID), Name: s.FullName}
+		person := Identity{User: downloadname.UserID(s.UserID), Name: s.FullName}
 		if s.Number != 0 {
 			person.Number = strconv.FormatInt(s.Number, 10)
 			person.FirstKey = firstKeys[person.Number]
@@ -67,8 +67,8 @@ func (e Earlier) People(class *moodle.ClassState) map[int64]Person {
 	return people
 }
 
-// rosterOf returns the roster of a class as CSV. Its key columns are read in the order of [Person.Student].
-func rosterOf(class *moodle.ClassState, people map[int64]Person) []byte {
+// rosterOf returns the roster of a class as CSV. Its key columns are read in the order of [Identity.Student].
+func rosterOf(class *moodle.ClassState, people map[int64]Identity) []byte {
 	rows := [][]string{{"Identifier", "Full name", "ID number", "Login", "Email address"}}
 	if class.TeamSubmission {
 		rows[0] = append(rows[0], "Group")
@@ -83,11 +83,11 @@ func rosterOf(class *moodle.ClassState, people map[int64]Person) []byte {
 	return text.Bytes()
 }
 
-func groupName(s moodle.Student) string { return cmp.Or(s.GroupName, "Default group") }
+func groupName(s moodle.Participant) string { return cmp.Or(s.GroupName, "Default group") }
 
 // place returns the id of a student's submission, and the name of its folder. An id that the output folder has given
 // stays, although Moodle may have a number for the student by now, or call the default group otherwise.
-func (e Earlier) place(class *moodle.ClassState, s moodle.Student) (id, folder string) {
+func (e Earlier) place(class *moodle.ClassState, s moodle.Participant) (id, folder string) {
 	const suffix = "_assignsubmission_file"
 	known := slices.Concat(e.Submissions, e.Gone)
 	user := downloadname.UserID(s.UserID)

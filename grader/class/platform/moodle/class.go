@@ -13,24 +13,24 @@ import (
 type ClassState struct {
 	Assignment
 	Address  Address
-	Students []Student // in the order of their user ids
-	Numbers  []int64   // all values of [Student.Number], also those of students who are not listed
+	Students []Participant // in the order of their user ids
+	Numbers  []int64       // all values of [Participant.Number], also those of students who are not listed
 	// HidesNumbers is set if the teacher may not read the numbers, as a non-editing one may not.
 	HidesNumbers bool
 	// IsPartial is set if the teacher sees only some groups, so that the course may have further students.
 	IsPartial bool
 }
 
-// A Student is a participant of an assignment. Under blind marking, the name is "Participant N", and there is no
+// A Participant is a student of an assignment. Under blind marking, the name is "Participant N", and there is no
 // address.
-type Student struct {
+type Participant struct {
 	UserID                    int64 `json:"id"`
 	FullName                  string
 	Email, UserName, IDNumber string // "" if the site hides them from teachers
 	// GroupID is the group in which the student hands in. Students who are in none, or in several, share the group 0.
 	GroupID   int64
 	GroupName string
-	Submitted Flag // see [Student.HasSubmitted]
+	Submitted Flag // see [Participant.HasSubmitted]
 	// IsSuspended is about the account and the enrolment. Whether such students are listed at all depends on a
 	// preference of the teacher.
 	IsSuspended         Flag  `json:"-"`
@@ -43,13 +43,13 @@ type Student struct {
 	Work          SubmissionRecord `json:"-"` // the newest attempt that has work, or the zero value
 	Extension     time.Time        `json:"-"` // zero for none
 	WorkflowState string           `json:"-"`
-	Status        Status           `json:"-"` // read for each reopened attempt, and otherwise the zero value
+	Status        SubmissionStatus `json:"-"` // read for each reopened attempt, and otherwise the zero value
 	// Refusal says why Moodle does not tell all about this student, whose work and grades are then unknown.
 	Refusal error `json:"-"`
 }
 
 // HasSubmitted reports whether Moodle calls any attempt submitted, even if that has nothing that isrgrade can read.
-func (s Student) HasSubmitted() Flag {
+func (s Participant) HasSubmitted() Flag {
 	isSubmitted := func(a Attempt) bool { return a.Submission.Status == "submitted" }
 	if s.Newest.Status == "submitted" || slices.ContainsFunc(s.Status.Previous, isSubmitted) {
 		return Yes
@@ -58,7 +58,7 @@ func (s Student) HasSubmitted() Flag {
 }
 
 // With returns the student with the attempts and the extension of a newer status.
-func (s Student) With(status Status) Student {
+func (s Participant) With(status SubmissionStatus) Participant {
 	s.Newest = status.Newest.Submission
 	s.Work = status.Work().Submission
 	s.Extension = status.Extension
@@ -102,7 +102,7 @@ func (c *Client) readStudents(ctx context.Context, class *ClassState) error {
 	}
 	for _, group := range groups {
 		arguments := args{"assignid": class.ID, "groupid": group.ID, "filter": "", "includeenrolments": 0}
-		students, err := c.read[[]Student](ctx, "mod_assign_list_participants", arguments)
+		students, err := c.read[[]Participant](ctx, "mod_assign_list_participants", arguments)
 		if err != nil {
 			return err
 		}
@@ -115,8 +115,8 @@ func (c *Client) readStudents(ctx context.Context, class *ClassState) error {
 	if len(class.Students) == 0 {
 		return ErrNoStudents
 	}
-	slices.SortFunc(class.Students, func(a, b Student) int { return cmp.Compare(a.UserID, b.UserID) })
-	class.Students = slices.CompactFunc(class.Students, func(a, b Student) bool { return a.UserID == b.UserID })
+	slices.SortFunc(class.Students, func(a, b Participant) int { return cmp.Compare(a.UserID, b.UserID) })
+	class.Students = slices.CompactFunc(class.Students, func(a, b Participant) bool { return a.UserID == b.UserID })
 	return nil
 }
 
@@ -171,8 +171,8 @@ func (c *Client) readFlags(ctx context.Context, class *ClassState) error {
 }
 
 // Student returns the student with a user id, or nil.
-func (class *ClassState) Student(user int64) *Student {
-	byID := func(s Student, user int64) int { return cmp.Compare(s.UserID, user) }
+func (class *ClassState) Student(user int64) *Participant {
+	byID := func(s Participant, user int64) int { return cmp.Compare(s.UserID, user) }
 	if at, isFound := slices.BinarySearchFunc(class.Students, user, byID); isFound {
 		return &class.Students[at]
 	}

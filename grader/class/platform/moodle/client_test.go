@@ -171,9 +171,9 @@ func TestEachReplyOfABundleGoesToItsStudent(t *testing.T) {
 		io.WriteString(w, `{"responses":[`+strings.Join(replies, ",")+`]}`)
 	}))
 	defer server.Close()
-	var class []Student
+	var class []Participant
 	for user := range int64(250) {
-		class = append(class, Student{UserID: user + 1})
+		class = append(class, Participant{UserID: user + 1})
 	}
 	due, err := NewClient(server.URL, testToken).DueDates(t.Context(), Assignment{}, class...)
 	if err != nil || requests.Load() != 3 {

@@ -27,7 +27,7 @@ func (g Grade) Points() (points float64, isSet bool) {
 }
 
 // Grades returns the grade of each user's newest attempt. A user whose attempt was reopened has none here, although
-// the gradebook has one; [Status.Previous] has it too.
+// the gradebook has one; [SubmissionStatus.Previous] has it too.
 func (c *Client) Grades(ctx context.Context, a Assignment) (map[int64]Grade, error) {
 	listed, err := c.list(ctx, "mod_assign_get_grades", a)
 	return listed.gradesByUser(), err

@@ -19,7 +19,7 @@ type Query struct {
 type Readings struct {
 	Overrides map[int64]time.Time // the due dates without extensions; zero for none
 	Items     map[int64]GradebookItem
-	Statuses  map[int64]Status
+	Statuses  map[int64]SubmissionStatus
 	Grades    map[int64]Grade
 	// Refusals says why a status or an item is missing, and DueRefusals why a due date is.
 	Refusals, DueRefusals map[int64]error
@@ -29,7 +29,7 @@ type Readings struct {
 // Read answers a query, with one request for 100 calls. After an error, it returns what it has read so far.
 func (c *Client) Read(ctx context.Context, a Assignment, q Query) (Readings, error) {
 	r := Readings{
-		Overrides: map[int64]time.Time{}, Items: map[int64]GradebookItem{}, Statuses: map[int64]Status{},
+		Overrides: map[int64]time.Time{}, Items: map[int64]GradebookItem{}, Statuses: map[int64]SubmissionStatus{},
 		Refusals: map[int64]error{}, DueRefusals: map[int64]error{},
 	}
 	var calls []bundledCall

@@ -54,7 +54,7 @@ func TestWhatCountsAsWorkAndHowLateItIs(t *testing.T) {
 func TestTheWorkIsTheNewestAttemptThatIsNotEmpty(t *testing.T) {
 	attempt := func(number int, plugins string) Attempt { return Attempt{Submission: submissionOf(t, number, plugins)} }
 	// The order of the previous attempts must not matter.
-	status := Status{Newest: attempt(2, noWork), Previous: []Attempt{attempt(1, withFile), attempt(0, withFile)}}
+	status := SubmissionStatus{Newest: attempt(2, noWork), Previous: []Attempt{attempt(1, withFile), attempt(0, withFile)}}
 	if got := status.Work().Submission.Attempt; got != 1 {
 		t.Errorf("got the attempt %d, want 1", got)
 	}
@@ -72,7 +72,7 @@ func TestWhoseStatusIsReadBesideTheListOfSubmissions(t *testing.T) {
 	} {
 		list := cannedReply{body: `{"assignments":[{"submissions":[{"userid":5,"attemptnumber":` + c.attempt + `}]}]}`}
 		client, _ := serve(t, list, status)
-		class := &ClassState{Students: []Student{{UserID: 5, Submitted: flagOf(c.submitted)}}}
+		class := &ClassState{Students: []Participant{{UserID: 5, Submitted: flagOf(c.submitted)}}}
 		if err := client.readWork(t.Context(), class); err != nil || class.Students[0].Work.HasWork() != c.want {
 			t.Errorf("%s: got %+v, %v", name, class.Students[0].Work, err)
 		}

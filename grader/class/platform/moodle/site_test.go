@@ -56,7 +56,7 @@ func TestASuspensionIsUnknownIfMoodleDoesNotTell(t *testing.T) {
 		"the gradebook is being computed": {exception("nopermissions"), {body: `{"users":[]}`}},
 	} {
 		client, _ := serve(t, replies...)
-		class := &ClassState{Students: []Student{{UserID: ada}, {UserID: ben, HasSuspendedAccount: true}}}
+		class := &ClassState{Students: []Participant{{UserID: ada}, {UserID: ben, HasSuspendedAccount: true}}}
 		err := client.readSuspensions(t.Context(), class)
 		if err != nil || class.Students[0].IsSuspended != Unknown || class.Students[1].IsSuspended != Yes {
 			t.Errorf("%s: got %+v, %v", situation, class.Students, err)

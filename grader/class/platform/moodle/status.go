@@ -23,9 +23,9 @@ func (a Attempt) Comment() Text { return a.FeedbackPlugins.text("comments") }
 // IsAnnotated reports whether a teacher has annotated the submission as a PDF file.
 func (a Attempt) IsAnnotated() bool { return a.FeedbackPlugins.filesOf("editpdf", "download") != nil }
 
-// A Status is all that Moodle tells about one student's attempts. Moodle leaves out the grade and feedback of the
+// A SubmissionStatus is all that Moodle tells about one student's attempts. Moodle leaves out the grade and feedback of the
 // newest attempt while the student cannot see them, as before a marking workflow has released them.
-type Status struct {
+type SubmissionStatus struct {
 	Newest        Attempt // of the group, in a group's assignment
 	Previous      []Attempt
 	Extension     time.Time // zero for none
@@ -33,7 +33,7 @@ type Status struct {
 }
 
 // Work returns the newest attempt that has work, or the zero value. A reopened attempt is empty.
-func (s Status) Work() (work Attempt) {
+func (s SubmissionStatus) Work() (work Attempt) {
 	for _, attempt := range slices.Concat(s.Previous, []Attempt{s.Newest}) {
 		if attempt.Submission.HasWork() && attempt.Submission.Attempt >= work.Submission.Attempt {
 			work = attempt
@@ -43,7 +43,7 @@ func (s Status) Work() (work Attempt) {
 }
 
 // Attempt returns the attempt with a number, or else the newest.
-func (s Status) Attempt(number int) Attempt {
+func (s SubmissionStatus) Attempt(number int) Attempt {
 	for _, earlier := range s.Previous {
 		if earlier.Submission.Attempt == number {
 			return earlier
@@ -78,7 +78,7 @@ func (c *Client) statusCall(a Assignment, user int64, into *Readings) bundledCal
 		if a.TeamSubmission {
 			newest.Submission = last.TeamSubmission
 		}
-		into.Statuses[user] = Status{newest, reply.PreviousAttempts, last.ExtensionDueDate, last.GradingStatus}
+		into.Statuses[user] = SubmissionStatus{newest, reply.PreviousAttempts, last.ExtensionDueDate, last.GradingStatus}
 		return nil
 	}
 	return c.about(user, "mod_assign_get_submission_status", args{"assignid": a.ID}, into.Refusals, use)
@@ -102,7 +102,7 @@ func (c *Client) dueDateCall(a Assignment, user int64, into *Readings) bundledCa
 
 // DueDate returns a student's own due date, and reports whether that was read. It is the later of an extension and the
 // date that would apply without it, and zero if the student has none.
-func (r Readings) DueDate(s Student) (due time.Time, isKnown bool) {
+func (r Readings) DueDate(s Participant) (due time.Time, isKnown bool) {
 	due, isKnown = r.Overrides[s.UserID]
 	if !due.IsZero() && s.Extension.After(due) {
 		return s.Extension, true
@@ -112,7 +112,7 @@ func (r Readings) DueDate(s Student) (due time.Time, isKnown bool) {
 
 // DueDates reads each student's own due date; see [Readings.DueDate]. The map lacks those that cannot be read, and the
 // error then says why. [ErrFilteredOut], [ErrNoRights] and [ErrRefused] concern only some students.
-func (c *Client) DueDates(ctx context.Context, a Assignment, students ...Student) (map[int64]time.Time, error) {
+func (c *Client) DueDates(ctx context.Context, a Assignment, students ...Participant) (map[int64]time.Time, error) {
 	var q Query
 	for _, student := range students {
 		q.DueDates = append(q.DueDates, student.UserID)

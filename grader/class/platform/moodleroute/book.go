@@ -21,8 +21,8 @@ import (
 	"isrgrade/grader/class/report/pages"
 )
 
-// A Person is a user of Moodle as an output folder knows them.
-type Person struct {
+// A User is a user of Moodle as an output folder knows them.
+type User struct {
 	// Student has the user's own name and keys, and the id under which the results and decisions are stored. The
 	// members of a group share that id.
 	students.Student
@@ -33,7 +33,7 @@ type Person struct {
 type Input struct {
 	Client *moodle.Client
 	// ReadClass returns the class as Moodle has it now, and who each user id is in the output folder.
-	ReadClass  func(context.Context) (*moodle.ClassState, map[int64]Person, error)
+	ReadClass  func(context.Context) (*moodle.ClassState, map[int64]User, error)
 	IsUnedited func(file []byte) bool // whether it is a page just as isrgrade has written it
 	Log        *Log
 }
@@ -77,7 +77,7 @@ func (b *Book) readClass(ctx context.Context) error {
 	b.addGrades(grades)
 	var q moodle.Query
 	for _, participant := range live.Students {
-		s := &student{Student: participant, person: people[participant.UserID]}
+		s := &student{Participant: participant, person: people[participant.UserID]}
 		b.students = append(b.students, s)
 		// Anybody else has no feedback, and asking for the status would create an empty submission.
 		_, hasRecord := grades[s.UserID]
@@ -129,11 +129,11 @@ func (b *Book) read(ctx context.Context, q moodle.Query, all []*student) (moodle
 	b.addGrades(r.Grades)
 	for _, s := range all {
 		if status, isRead := r.Statuses[s.UserID]; isRead {
-			s.Student = s.With(status)
+			s.Participant = s.With(status)
 		}
 		s.Refusal = cmp.Or(r.Refusals[s.UserID], s.Refusal)
 		s.item = r.Items[s.UserID]
-		s.due, s.isDueKnown = r.DueDate(s.Student)
+		s.due, s.isDueKnown = r.DueDate(s.Participant)
 		s.dueRefusal = r.DueRefusals[s.UserID]
 		s.setRecord(s.Status.Newest.Grade, b.grades[s.UserID])
 	}

@@ -38,7 +38,7 @@ func attemptRules(a moodle.Assignment) gradeplan.AttemptRules {
 }
 
 // forPlan returns the student as the plan needs to know them.
-func (s *student) forPlan(a moodle.Assignment) gradeplan.Student {
+func (s *student) forPlan(a moodle.Assignment) gradeplan.Recipient {
 	grade := uploaded.Grade{Max: *pointsOf(a.MaxGrade, true)}
 	_, grade.Points = s.gradedAttempt(a)
 	if s.isLocked() {
@@ -48,7 +48,7 @@ func (s *student) forPlan(a moodle.Assignment) gradeplan.Student {
 	status := s.statusOf(a)
 	status.HasChangedWork = version != s.person.Graded && (s.person.Graded != "" || len(s.Work.Files()) > 0)
 	status.HasEarlierGrade = grade.Points == nil && s.Newest.Attempt > 0 && s.inGradebook() != nil
-	return gradeplan.Student{
+	return gradeplan.Recipient{
 		Ref: uploaded.Row{Student: s.person.Student}, ShownID: s.person.Keys[0],
 		Version: version, Grade: grade, IsLocked: s.isLocked(), Status: status,
 	}
@@ -59,7 +59,7 @@ func (s *student) statusOf(a moodle.Assignment) gradeplan.Status {
 	if s.isDueKnown {
 		due = &s.due
 	}
-	status := mirror.StatusOf(a, s.Student, due, time.Now())
+	status := mirror.StatusOf(a, s.Participant, due, time.Now())
 	// Moodle's penalty takes the time at which an attempt was reopened for that of its work.
 	isInTime := s.isDueKnown && (s.due.IsZero() || !s.Newest.TimeModified.After(s.due))
 	status.PenalizesEmptyAttempt = a.GradePenalty != moodle.No && !isInTime

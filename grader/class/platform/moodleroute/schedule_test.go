@@ -196,7 +196,7 @@ func TestWhenAPageIsSentWithoutAGrade(t *testing.T) {
 		b := bookOf(settings, s)
 		b.Pages = map[string]pages.Page{"u5": {Digest: "new"}}
 		b.Log.Receipts = map[int64]Receipt{s.UserID: {Page: test.sent}}
-		it := gradeplan.Item{Student: s.forPlan(settings), HasScore: test.hasScore, IDs: []string{"u5"},
+		it := gradeplan.Item{Recipient: s.forPlan(settings), HasScore: test.hasScore, IDs: []string{"u5"},
 			Results: []assessment.Assessment{{ID: "u5"}}}
 		w := b.pageAlone(new(Result), Write{Items: []gradeplan.Item{it}, students: b.students})
 		if got := w.Page != nil; got != test.want {

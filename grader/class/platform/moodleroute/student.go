@@ -11,8 +11,8 @@ import (
 
 // A student is a participant with the grades that were last read.
 type student struct {
-	moodle.Student
-	person Person
+	moodle.Participant
+	person User
 
 	record    moodle.Grade // that of the newest attempt, which may have only feedback
 	hasRecord bool

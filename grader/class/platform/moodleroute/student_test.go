@@ -41,7 +41,7 @@ func decoded[T any](t *testing.T, text string) (value T) {
 
 func (r record) student(t *testing.T) *student {
 	t.Helper()
-	status := moodle.Status{GradingStatus: r.workflow}
+	status := moodle.SubmissionStatus{GradingStatus: r.workflow}
 	for number, a := range r.attempts {
 		if number > 0 {
 			status.Previous = append(status.Previous, status.Newest)
@@ -50,7 +50,7 @@ func (r record) student(t *testing.T) *student {
 		status.Newest.Submission.Attempt = number
 		status.Newest.Grade = moodle.Grade{UserID: 5, Attempt: number, Text: a.grade}
 	}
-	s := &student{Student: moodle.Student{UserID: 5}.With(status)}
+	s := &student{Participant: moodle.Participant{UserID: 5}.With(status)}
 	s.item.Grade.IsShown = !r.hidesItem
 	s.person.Keys = []string{"u5"}
 	s.setRecord(status.Newest.Grade)
@@ -217,7 +217,7 @@ func TestWhatIsSaidAboutTheGradebook(t *testing.T) {
 		{"less without a penalty", plain, record{attempts: graded, gradebook: "70"}, "late", GradebookDiffers},
 	} {
 		s := test.given.student(t)
-		it := gradeplan.Item{Student: s.forPlan(test.settings),
+		it := gradeplan.Item{Recipient: s.forPlan(test.settings),
 			Results: []assessment.Assessment{{Late: late.FromCell(test.late)}}}
 		got, isNoted := bookOf(test.settings, s).arrivalOf(s, it)
 		if !isNoted {
@@ -270,7 +270,7 @@ func TestWhoseGradeIsLookedUpInTheGradebook(t *testing.T) {
 		{"it was accepted", "80", gradeplan.Item{HasScore: true, IsAccepted: true}, false},
 	} {
 		b := bookOf(moodle.Assignment{MaxGrade: 100}, record{attempts: []attempt{{noWork, test.grade}}}.student(t))
-		test.item.Student = b.students[0].forPlan(b.Live.Assignment)
+		test.item.Recipient = b.students[0].forPlan(b.Live.Assignment)
 		r := Result{Plan: gradeplan.Plan{Items: []gradeplan.Item{test.item}}}
 		if b.checkArrival(&r); r.HasArrived() == test.want {
 			t.Errorf("%s: got the notes %v for an empty gradebook", test.situation, r.Arrival)

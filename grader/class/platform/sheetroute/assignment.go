@@ -70,7 +70,7 @@ func (c *column) readAssignment(class gradeplan.ClassWork, known uploaded.Rows) 
 		IsRoster:     c.isRoster,
 	}
 	for at, student := range c.list.Students {
-		a.Students = append(a.Students, gradeplan.Student{
+		a.Students = append(a.Students, gradeplan.Recipient{
 			Ref: refs[at], ShownID: student.DisplayID, Status: c.statusOf(student), Version: student.Modified,
 			Grade:    c.grade(student.Row.Text(c.at)),
 			IsLocked: student.Locked && c.isWorksheetGrade(), IsStaff: !c.list.MustHandIn(student),
@@ -79,7 +79,7 @@ func (c *column) readAssignment(class gradeplan.ClassWork, known uploaded.Rows) 
 	return a, nil
 }
 
-func (c *column) statusOf(student gradesheet.Student) gradeplan.Status {
+func (c *column) statusOf(student gradesheet.StudentRow) gradeplan.Status {
 	status := student.Status
 	status.NeedsGrade = needsGrading.MatchString(student.Row.Text(c.at))
 	if c.list.ParticipantPrefix() == "" { // Only Moodle's worksheet is known to be about the newest work.

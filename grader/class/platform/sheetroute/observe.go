@@ -40,7 +40,7 @@ func Observe(file string, content []byte, class gradeplan.ClassWork, known uploa
 	return rows, err
 }
 
-// readRefs returns each [gradeplan.Student.Ref], given the ids of the students' submissions. It refuses a worksheet
+// readRefs returns each [gradeplan.Recipient.Ref], given the ids of the students' submissions. It refuses a worksheet
 // that is older than one in known.
 func (c *column) readRefs(ids map[int][]string, known uploaded.Rows) (refs uploaded.Rows, err error) {
 	digest := c.digest()
@@ -65,7 +65,7 @@ func (c *column) readRefs(ids map[int][]string, known uploaded.Rows) (refs uploa
 
 func (s *Sheet) digest() string { return fmt.Sprintf("%.8x", sha256.Sum256(s.text)) }
 
-func (c *column) snapshot(student gradesheet.Student, digest string) uploaded.Snapshot {
+func (c *column) snapshot(student gradesheet.StudentRow, digest string) uploaded.Snapshot {
 	return uploaded.Snapshot{
 		Sheet: digest, Participant: student.ParticipantNumber(), Group: strings.Join(c.list.GroupCells(student), ""),
 		Submitted: student.Modified, Graded: student.GradeDate,

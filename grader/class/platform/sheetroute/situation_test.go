@@ -71,7 +71,7 @@ func (s situation) run(t *testing.T) Result {
 	return filling
 }
 
-func (s situation) editRow(ann *gradesheet.Student) {
+func (s situation) editRow(ann *gradesheet.StudentRow) {
 	ann.Row.Cells[2].Text = s.cell
 	ann.Status.Text = cmp.Or(s.status, s.extension, ann.Status.Text)
 	ann.Modified = s.modified

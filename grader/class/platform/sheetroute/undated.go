@@ -20,14 +20,14 @@ type age struct {
 
 // checkOrder finds out whether the sheet may be old, and marks the students who then lack a later grade. The export of
 // another section says nothing about the age of this one, so only a later sheet with one of the same students counts.
-func (c *column) checkOrder(all []gradeplan.Student, options Options) (a age) {
+func (c *column) checkOrder(all []gradeplan.Recipient, options Options) (a age) {
 	if c.platform == moodle || c.isRoster {
 		return a
 	}
 	a.digest = c.digest()
 	recall := options.Rows.Updater()
 	if at := slices.Index(options.ReadBefore, a.digest); at >= 0 && at < len(options.ReadBefore)-1 {
-		a.mayBeOld = slices.ContainsFunc(all, func(student gradeplan.Student) bool {
+		a.mayBeOld = slices.ContainsFunc(all, func(student gradeplan.Recipient) bool {
 			return isInLaterExport(recall(student.Ref), student.Grade, a.digest)
 		})
 	}

@@ -62,7 +62,7 @@ func (c *column) changes(plan gradeplan.Plan, verifies bool) (u Upload, err erro
 	return u, nil
 }
 
-func (c *column) change(student gradesheet.Student, it gradeplan.Item, points result.Points) Change {
+func (c *column) change(student gradesheet.StudentRow, it gradeplan.Item, points result.Points) Change {
 	change := Change{Line: student.Row.Line, Student: student.DisplayID, Name: student.Name}
 	change.Old = student.Row.Cells[c.at].Text
 	change.HasOpenEntry = it.HasOpenEntry
@@ -114,7 +114,7 @@ func (c *column) wholeText(plan gradeplan.Plan) []byte {
 func (c *column) uploadRisks(plan gradeplan.Plan) (risks []string) {
 	hasComments := false
 	for at := range c.list.Header.Cells {
-		hasText := func(student gradesheet.Student) bool { return student.Row.Text(at) != "" }
+		hasText := func(student gradesheet.StudentRow) bool { return student.Row.Text(at) != "" }
 		if c.list.IsWorksheet() && c.list.IsFeedbackColumn(at) && slices.ContainsFunc(c.list.Students, hasText) {
 			hasComments = true
 		}
