@@ -16,7 +16,9 @@ import (
 	"isrgrade/grader/class/platform/gradeplan"
 	"isrgrade/grader/class/platform/sheetroute"
 	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/refusal"
+	"isrgrade/grader/result"
 	"isrgrade/internal/inputfile"
 	"isrgrade/internal/testing/fakemoodle"
 )
@@ -116,6 +118,7 @@ type situation struct {
 	dueIn    int // days; by default, the due date was a week ago
 	student  fakemoodle.Student
 	isDraft  bool
+	isLate   bool // by 30 hours, under a rule that deducts 10% for each day
 	play     func(routedClass)
 
 	ada, ben string // see [routedClass.state]; "" is not checked
@@ -235,8 +238,24 @@ func draftSituations() map[string]situation {
 	}
 }
 
+func lateSituations() map[string]situation {
+	extend := func(c routedClass) {
+		c.site.ChangeStudent(c.ada, func(s *fakemoodle.Student) { s.Extension = inDays(-9) })
+	}
+	extendAndGrade := func(c routedClass) {
+		extend(c)
+		c.grade()
+	}
+	return map[string]situation{
+		"late work":                        {isLate: true, ada: "80"},
+		"an extension that batch has seen": {isLate: true, play: extendAndGrade, ada: "100"},
+		"one that was granted since":       {isLate: true, play: extend, ada: "-"},
+	}
+}
+
 func TestBothRoutesToMoodleGiveTheSameGrades(t *testing.T) {
-	for _, situations := range []map[string]situation{zeroSituations(), attemptSituations(), draftSituations()} {
+	all := []map[string]situation{zeroSituations(), attemptSituations(), draftSituations(), lateSituations()}
+	for _, situations := range all {
 		for name, s := range situations {
 			t.Run(name+"/service", func(t *testing.T) { s.run(t, false) })
 			if !s.onlyByService {
@@ -249,8 +268,14 @@ func TestBothRoutesToMoodleGiveTheSameGrades(t *testing.T) {
 func (s situation) run(t *testing.T, usesWorksheet bool) {
 	t.Parallel()
 	s.settings.Due = inDays(cmp.Or(s.dueIn, -7))
+	if s.isLate {
+		s.settings.Due = inDays(-10).Add(-30 * time.Hour)
+	}
 	c := routedClass{mirroredClass: newMirroredClass(t, s.settings), usesWorksheet: usesWorksheet}
 	c.plan.Grading.Options.ScoreOnly = true
+	if s.isLate {
+		c.plan.Late = &late.Rule{Deduct: result.Hundred / 10, IsPercent: true, Per: late.Day, Until: late.Forever}
+	}
 	c.ada = c.site.Enroll(fakemoodle.Student{First: "Ada", Group: "Red"})
 	s.student.First = "Ben"
 	c.ben = c.site.Enroll(s.student)

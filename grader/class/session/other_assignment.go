@@ -33,7 +33,8 @@ func (e *OtherAssignmentError) Error() string {
 // CheckAssignment refuses work that looks like that of another assignment, once grades have been written. The argument
 // files has the digest of each submission by id, and moodle the address of the assignment that it was read from, or "".
 func (s *Session) CheckAssignment(files map[string]string, moodle string, hasOtherSeed bool) error {
-	if moodle != "" && moodle == s.Previous.Moodle || !s.Store.Rows.HasGrades() {
+	wasWritten := s.Store.Rows.HasGrades() || s.Store.Outputs != nil // A filled roster leaves no grade in the rows.
+	if moodle != "" && moodle == s.Previous.Moodle || !wasWritten {
 		return nil
 	}
 	asked := s.Writer.NewWork()

@@ -19,6 +19,10 @@ func (j *job) sameSheet(step display.Step, flags ...string) string {
 	if step == display.Verify {
 		return j.command("verify", j.filled.MayBeOld && j.filled.Warnings != nil, flags)
 	}
+	// The new file takes the place of this command's, and so must have its replacements too.
+	if at := slices.Index(flags, "--replace"); at >= 0 {
+		flags[at+1] = strings.Join(append(j.ctx.StringSlice("replace"), flags[at+1]), ",")
+	}
 	lacksZero := j.filled.HasDifference(func(d planreport.Difference) bool { return d.LacksZero })
 	if lacksZero || j.ctx.Bool("zero-missing") {
 		flags = append(flags, "--zero-missing")

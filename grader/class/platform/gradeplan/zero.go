@@ -85,6 +85,11 @@ func (s Status) NoZero(platform Features) NoZeroKind {
 	return ZeroIsAllowed
 }
 
+// WaitsFor reports whether the student is in a group with another one, who may still hand in its work.
+func (s Status) WaitsFor(other Status) bool {
+	return s.Group != "" && other.Group == s.Group && other.hasOwnTime()
+}
+
 // hasOwnTime reports whether an extension or an override may not have ended.
 func (s Status) hasOwnTime() bool { return s.Due.IsOwn && s.Due.State != DuePassed }
 
@@ -144,11 +149,8 @@ func (p *planner) whyNoZero(it *Item) NoZero {
 
 // whyNoZeroInGroup names another member who may still hand in the work of the student's group.
 func (p *planner) whyNoZeroInGroup(it *Item) NoZero {
-	if it.Status.Group == "" {
-		return NoZero{}
-	}
-	for _, other := range p.Students {
-		if other.Status.Group != it.Status.Group || other.ShownID == it.ShownID || !other.Status.hasOwnTime() {
+	for _, other := range p.withOwnTime {
+		if !it.Status.WaitsFor(other.Status) || other.ShownID == it.ShownID {
 			continue
 		}
 		if other.Status.Due.State != DueUnknown || !it.IsReplaced {

@@ -12,7 +12,7 @@ import (
 // without a submission shows whether a date has passed, and it does not if the row has a grade, or if the assignment
 // has a marking workflow. See col_status in mod/assign/gradingtable.php.
 
-// readDueDates sets the due date of each student's [gradeplan.Status]. A worksheet has a column of due dates only if
+// readDueDates sets the due date and the group of each student's [gradeplan.Status]. A worksheet has a column of due dates only if
 // some student or group has an override. The date of the majority then counts as that of the class.
 func (l *List) readDueDates() {
 	counts := map[string]int{}
@@ -26,6 +26,9 @@ func (l *List) readDueDates() {
 	}
 	for i, student := range l.Students {
 		date, status := student.Row.Text(l.Worksheet.dueColumn), &l.Students[i].Status
+		if groups := l.GroupCells(student); len(groups) == 1 && l.participantPrefix != "" {
+			status.Group = groups[0]
+		}
 		due := &status.Due
 		due.State = states[date]
 		due.Date = date

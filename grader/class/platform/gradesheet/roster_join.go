@@ -111,6 +111,10 @@ func (r *Roster) withoutZero(
 	matcher Matcher, class []Author, submissionIDs [][]string,
 ) (people []students.Person) {
 	features := gradeplan.Features{ShowsWork: r.IsWorksheet()}
+	var statuses []gradeplan.Status
+	for _, student := range r.list.Students {
+		statuses = append(statuses, student.Status)
+	}
 	var claimants []int
 	isAnybodys := false
 	mayHave := map[int]string{} // says which unmatched submission may be a student's, by index in the roster
@@ -126,7 +130,7 @@ func (r *Roster) withoutZero(
 		isAnybodys = isAnybodys || anybody
 	}
 	for at, student := range r.list.Students {
-		why := planreport.WhyNoZero(student.Status, student.Status.NoZero(features))
+		why := planreport.WhyNoZeroAmong(student.Status, statuses, features)
 		why = cmp.Or(why, mayHave[at])
 		if submissionIDs[at] == nil && (why != "" || student.Locked || isAnybodys || slices.Contains(claimants, at)) {
 			people = append(people, students.Person{ID: r.person(at).ID, Note: why})

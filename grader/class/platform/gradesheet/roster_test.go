@@ -70,6 +70,9 @@ func TestWhoIsExpectedToGetNoZero(t *testing.T) {
 		{"a file names Ada, and has a part of Ben's name", roster, "ada ada_birch", "ben"},
 		{"the download lacks what Moodle shows", worksheet, "3", "1 2"},
 		{"a grade is locked", worksheet, "1", "2"},
+		{"a member of the group has an extension", "Identifier,Status,Group,Grade,Maximum Grade\n" +
+			"Participant 1,No submission - 1 day,Red,,100\nParticipant 2,No submission - 1 day,Blue,,100\n" +
+			"Participant 3,No submission - Extension until 2027,Blue,,100\n", "", "2 3"},
 	} {
 		_, _, gaps := joined(t, test.roster, test.ids)
 		var got []string

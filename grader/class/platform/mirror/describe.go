@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"isrgrade/grader/class/platform/gradeplan"
 	"isrgrade/grader/class/platform/moodle"
 	"isrgrade/grader/class/platform/planreport"
 	"isrgrade/grader/class/record/late"
@@ -35,14 +36,19 @@ func (r reading) describe(earlier Earlier) *description {
 	d := &description{Title: r.class.Name, files: map[string][]moodle.File{}}
 	people := earlier.People(r.class)
 	section := new(Section)
-	for _, s := range r.class.Students {
+	statuses := r.statuses()
+	for at, s := range r.class.Students {
 		id, folder := earlier.place(r.class, s)
 		person := people[s.UserID].Student()
 		section.IDs = append(section.IDs, id)
 		section.Keys = append(section.Keys, person.Keys...)
 		section.Keys = append(section.Keys, students.OtherID(person.ID))
 		if note := whyNoProgram(s); note != "" || !s.Work.HasWork() {
-			d.addMissing(person, note, r.whyNoZero(s))
+			whyNoZero := ""
+			if !s.Work.HasWork() { // Otherwise the note gives the reason.
+				whyNoZero = planreport.WhyNoZeroAmong(statuses[at], statuses, Features())
+			}
+			d.addMissing(person, note, whyNoZero)
 			continue
 		}
 		if students.Index(d.Submissions, id) < 0 {
@@ -85,17 +91,16 @@ func sizeOf(files []moodle.File) (size int64) {
 	return size
 }
 
-// whyNoZero returns why the plan of grades would give a student without work no zero, or "".
-func (r reading) whyNoZero(s moodle.Participant) string {
-	if s.Work.HasWork() { // whyNoProgram gives the reason
-		return ""
+// statuses returns the status of each student of the class.
+func (r reading) statuses() (all []gradeplan.Status) {
+	for _, s := range r.class.Students {
+		var own *time.Time
+		if due, isKnown := r.due[s.UserID]; isKnown {
+			own = &due
+		}
+		all = append(all, StatusOf(r.class.Assignment, s, own, r.now))
 	}
-	var own *time.Time
-	if due, isKnown := r.due[s.UserID]; isKnown {
-		own = &due
-	}
-	status := StatusOf(r.class.Assignment, s, own, r.now)
-	return planreport.WhyNoZero(status, status.NoZero(Features()))
+	return all
 }
 
 func (d *description) addMissing(person students.Student, note, whyNoZero string) {

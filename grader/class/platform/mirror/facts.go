@@ -1,6 +1,7 @@
 package mirror
 
 import (
+	"strconv"
 	"time"
 
 	"isrgrade/grader/class/platform/gradeplan"
@@ -36,6 +37,9 @@ func StatusOf(a moodle.Assignment, s moodle.Participant, due *time.Time, now tim
 		status.Due = gradeplan.DueAt(*due, a.DueDate, now)
 	} else if s.Extension.After(now) {
 		status.Due = gradeplan.DueAt(s.Extension, a.DueDate, now)
+	}
+	if a.TeamSubmission {
+		status.Group = strconv.FormatInt(s.GroupID, 10)
 	}
 	status.Due.HasExtension = !s.Extension.IsZero()
 	return status

@@ -114,7 +114,7 @@ func (b *Book) ask(q *moodle.Query, s *student, withStatus bool) {
 	if withStatus {
 		q.Statuses = append(q.Statuses, s.UserID)
 	}
-	if !s.Work.HasWork() || b.Live.GradePenalty != moodle.No {
+	if !s.Work.HasWork() || s.Work.Lateness(b.Live.DueDate) > 0 || b.Live.GradePenalty != moodle.No {
 		q.DueDates = append(q.DueDates, s.UserID)
 	}
 }

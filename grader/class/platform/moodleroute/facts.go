@@ -8,6 +8,7 @@ import (
 	"isrgrade/grader/class/platform/gradeplan"
 	"isrgrade/grader/class/platform/mirror"
 	"isrgrade/grader/class/platform/moodle"
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/uploaded"
 	"isrgrade/grader/result"
 )
@@ -60,11 +61,13 @@ func (s *student) statusOf(a moodle.Assignment) gradeplan.Status {
 		due = &s.due
 	}
 	status := mirror.StatusOf(a, s.Participant, due, time.Now())
+	if s.isDueKnown && s.Work.HasWork() {
+		status.Late = late.Between(s.due, s.Work.TimeModified)
+	}
 	// Moodle's penalty takes the time at which an attempt was reopened for that of its work.
 	isInTime := s.isDueKnown && (s.due.IsZero() || !s.Newest.TimeModified.After(s.due))
 	status.PenalizesEmptyAttempt = a.GradePenalty != moodle.No && !isInTime
 	if a.TeamSubmission {
-		status.Group = strconv.FormatInt(s.GroupID, 10)
 		status.MayHideGrade = !s.Work.HasWork() && (a.IsBlind() || s.isUnreleased(a))
 	}
 	return status

@@ -17,8 +17,8 @@ type student struct {
 	record    moodle.Grade // that of the newest attempt, which may have only feedback
 	hasRecord bool
 	item      moodle.GradebookItem
-	// due is the student's own date, or zero for none. It is read for a student without work, and for all unless
-	// Moodle is known to have no penalty.
+	// due is the student's own date, or zero for none. It is read for a student without work or with late
+	// work, and for all unless Moodle is known to have no penalty.
 	due        time.Time
 	isDueKnown bool
 	dueRefusal error

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"isrgrade/grader/class/platform/gradeplan"
@@ -149,6 +150,15 @@ func (t Terms) whyNoZero(it gradeplan.Item, shown string) (why, advice string) {
 		advice = "download the worksheet with Moodle's language set to English"
 	}
 	return why, advice
+}
+
+// WhyNoZeroAmong returns why the statuses of a student and of the class would keep a plan from giving a zero, or "".
+func WhyNoZeroAmong(status gradeplan.Status, class []gradeplan.Status, platform gradeplan.Features) string {
+	why := WhyNoZero(status, status.NoZero(platform))
+	if why == "" && status.Group != "" && slices.ContainsFunc(class, status.WaitsFor) {
+		return "another member may still hand in for the group"
+	}
+	return why
 }
 
 // WhyNoZero returns the sentence for a result of [gradeplan.Status.NoZero]. It is "" if that allows a zero.

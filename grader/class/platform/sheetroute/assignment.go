@@ -84,8 +84,6 @@ func (c *column) statusOf(student gradesheet.StudentRow) gradeplan.Status {
 	status.NeedsGrade = needsGrading.MatchString(student.Row.Text(c.at))
 	if c.list.ParticipantPrefix() == "" { // Only Moodle's worksheet is known to be about the newest work.
 		status.Late = late.Lateness{}
-	} else if groups := c.list.GroupCells(student); len(groups) == 1 {
-		status.Group = groups[0]
 	}
 	return status
 }

@@ -125,6 +125,9 @@ func askLateInSheet(r StudentRecord) []Question {
 	if rule := r.terms.Rule; rule.CostsTheSame(shown.Min, s.Late.Min) && rule.CostsTheSame(shown.Max, s.Late.Min) {
 		return nil
 	}
+	if r.isFromMoodle {
+		return r.askForLateness("Moodle now says "+cmp.Or(shown.Range(), "on time"), RunBatch)
+	}
 	problem := "the sheet says " + cmp.Or(shown.Range(), "on time")
 	return r.askForLateness(problem, "run batch with that sheet as --roster")
 }
