@@ -81,10 +81,11 @@ func TestAnExtensionJustBeforeAZeroStopsIt(t *testing.T) {
 }
 
 func TestAGradeThatReopensBetweenTwoReadsIsLeft(t *testing.T) {
-	c, ada, _ := newGradedClass(t, fakemoodle.Settings{Attempts: 3, Workflow: true})
+	c, ada, _ := newGradedClass(t, fakemoodle.Settings{Attempts: 3, Workflow: true, Reopen: "manual"})
 	c.site.After(once(fakemoodle.Upload, func() fakemoodle.Action {
 		c.site.Before(once("mod_assign_get_grades", func() fakemoodle.Action {
 			c.site.TypeGrade(ada, "55")
+			c.site.AllowAttempt(ada)
 			return fakemoodle.Proceed
 		}))
 		return fakemoodle.Proceed
@@ -236,8 +237,8 @@ func TestWhatTheGradebookDoesWithAGrade(t *testing.T) {
 		{"a late penalty", fakemoodle.Settings{LatePenalty: 10}, false, moodleroute.Penalized, true},
 		{"hidden grades", fakemoodle.Settings{HiddenGrades: true}, false, moodleroute.Hidden, true},
 		{"no feedback files", fakemoodle.Settings{NoFeedbackFiles: true}, false, moodleroute.NoFeedbackFiles, true},
-		{"a workflow that reopens", fakemoodle.Settings{Workflow: true, Attempts: 3}, false, moodleroute.Stranded,
-			false},
+		{"blind marking that reopens", fakemoodle.Settings{Blind: true, Attempts: 3}, false, moodleroute.Unrevealed,
+			true},
 		{"a lock on the score", fakemoodle.Settings{}, true, moodleroute.LockedAtScore, true},
 	} {
 		t.Run(test.name, func(t *testing.T) {
@@ -279,7 +280,7 @@ func TestAWriteKnowsTheGradeOfAnEarlierAttempt(t *testing.T) {
 	c.handIn(ada, "second")
 	c.mustBatch()
 	planned, _, err := c.trySend(t.Context(), gradeplan.Choices{})
-	if err != nil || len(planned.Writes) != 1 || fmt.Sprint(planned.Writes[0].InGradebook[0]) != "5" {
+	if err != nil || len(planned.Writes) != 1 || fmt.Sprint(planned.Writes[0].Items[0].Status.EarlierGrade) != "5" {
 		t.Errorf("%d writes, and the error is %v; want one that replaces 5", len(planned.Writes), err)
 	}
 }
@@ -309,5 +310,24 @@ func TestOneChangeInALargeClassTakesFewRequests(t *testing.T) {
 	// The command makes one more, to test the token. It reads the class before and after the write.
 	if requests := 1 + len(c.site.Requests()); requests >= 2*25 {
 		t.Errorf("%d requests; want fewer than 25 for each reading", requests)
+	}
+}
+
+func TestAGradeThatIsReopenedBeforeItsReleaseIsListed(t *testing.T) {
+	c, ada, _ := newGradedClass(t, fakemoodle.Settings{Workflow: true, Attempts: 3, Reopen: "manual"})
+	c.send(true)
+	c.site.AllowAttempt(ada)
+	c.wantNote(c.send(false), moodleroute.Stranded)
+}
+
+func TestVerifyAdvisesNoSendForAGroupThatCannotBeWritten(t *testing.T) {
+	c, _, ben := newGradedClass(t, fakemoodle.Settings{Teams: true, Attempts: 3})
+	c.site.Override(ben, "55")
+	verified, _, err := c.trySend(t.Context(), gradeplan.Choices{Verify: true})
+	if err != nil || len(verified.Unsent) != 1 || verified.Unsent[0].Kind != moodleroute.GroupWouldReopen {
+		t.Fatalf("the notes are %v, and the error is %v", verified.Unsent, err)
+	}
+	if ada := verified.Differences[0]; ada.CanWrite || !strings.Contains(ada.Why, "grade the group in Moodle") {
+		t.Errorf("the line about Ada is %+v", ada)
 	}
 }

@@ -98,8 +98,10 @@ func (b Grades) ReadMoodle(ctx context.Context, client *moodle.Client, tracks re
 	if err != nil {
 		return nil, err
 	}
-	book.Pages, err = b.pagesToSend(tracks, book.RevealedNames())
-	return book, err
+	if book.Pages, err = b.pagesToSend(tracks, book.RevealedNames()); err != nil {
+		return nil, err
+	}
+	return book, book.RecognizePages(ctx)
 }
 
 // pagesToSend returns the students' pages. It refuses those of other results than b has.

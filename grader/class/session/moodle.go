@@ -50,6 +50,10 @@ func (s *Session) forgetWorksheets() {
 	isInMirror := func(id string) bool { return present.Has(id) && !slices.Contains(s.Scope.InOtherSections, id) }
 	// The run has also answered each entry of send about work that was newer than the graded one.
 	isOutdated := func(entry decision.Entry) bool {
+		hasRow := slices.ContainsFunc(s.Store.Rows, func(row uploaded.Row) bool { return row.ID == entry.ID })
+		if entry.Kind == decision.KindNoSubmission && !hasRow {
+			return true // Moodle has given the student a number since, under which the run lists them.
+		}
 		return isInMirror(entry.ID) && (!s.Previous.IsFromMoodle || entry.Kind == decision.KindNotDownloaded)
 	}
 	s.Store.SheetEntries = slices.DeleteFunc(slices.Clone(s.Store.SheetEntries), isOutdated)
@@ -59,6 +63,10 @@ func (s *Session) forgetWorksheets() {
 			s.Store.Rows[i].Submission = uploaded.SubmissionState{}
 			s.Store.Rows[i].Snapshot.IsHandedIn = false
 			delete(s.Store.Statuses, row.ID)
+		}
+		// The row may be from before Moodle has revealed the identities.
+		if student, found := present.Find(row.ID); found && isInMirror(row.ID) && student.Members == nil {
+			s.Store.Rows[i].Name = cmp.Or(student.Name, row.Name)
 		}
 	}
 }

@@ -65,12 +65,16 @@ func (s *Site) SetWorkflowState(id int, state string) {
 	}
 }
 
-// Reveal reveals the identities under blind marking, which passes the grades on to the gradebook.
+// Reveal reveals the identities under blind marking, which passes the grade of each attempt on to the gradebook.
 func (s *Site) Reveal() {
 	defer s.lock()()
 	s.revealed = true
 	for _, st := range s.students {
-		s.passOnGrade(st)
+		for attempt := range s.newest(s.ownerOf(st)).attempt + 1 {
+			if g := s.grades[gradeKey{st.id, attempt}]; g != nil {
+				s.updateGradebook(st, g)
+			}
+		}
 	}
 }
 

@@ -86,7 +86,5 @@ func checkNoPenalty(cfg config.Config, found collect.Listing) error {
 	if cfg.Late == (config.Late{}) || !slices.ContainsFunc(found.Submissions, hasPenalty) {
 		return nil
 	}
-	const text = "Moodle's own late penalty is on for this assignment, so with the key late, students would lose " +
-		`points twice; remove the key from %s, or switch "Grade penalties" off in the assignment's settings`
-	return usage.Errorf(text, cmp.Or(cfg.SettingsFile(), config.FileName))
+	return moodlelogin.TwoPenalties(cmp.Or(cfg.SettingsFile(), config.FileName))
 }

@@ -37,7 +37,7 @@ func GradeChanges(out io.Writer, filled sheetroute.Result, book grades.Grades, c
 		writeCells(out, added)
 	}
 	list := sheetList(out, filled, book, command)
-	list.countOpen(filled.Plan)
+	list.countOpen(filled.Plan.Items)
 	if len(filled.Kept) > 0 {
 		fmt.Fprintf(out, "keeps %s:\n", textfmt.Plural(len(filled.Kept), "grade that differs from the result", "grades that differ from the results"))
 		for _, change := range filled.Kept {

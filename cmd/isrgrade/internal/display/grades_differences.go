@@ -73,7 +73,7 @@ func (l differenceList) valuesOf(d planreport.Difference) string {
 		place = "the sheet"
 	}
 	const text = "%s: %s has %s, and the results %s"
-	return fmt.Sprintf(text, d.Student, place, cmp.Or(d.Grade, "nothing"), cmp.Or(d.Score, "no score"))
+	return fmt.Sprintf(text, d.Student, place, cmp.Or(d.Grade, d.Earlier, "nothing"), cmp.Or(d.Score, "no score"))
 }
 
 // writeDifferences lists the students whose grade is not the final score. Two groups come last, each with the commands
@@ -249,9 +249,9 @@ func openMark(hasOpenEntry bool) string {
 }
 
 // countOpen counts the lines that have an [openMark].
-func (l differenceList) countOpen(plan gradeplan.Plan) {
+func (l differenceList) countOpen(items []gradeplan.Item) {
 	isMarked := func(it gradeplan.Item) bool { return it.Write != nil && it.HasOpenEntry }
-	count := len(lists.Filter(plan.Items, isMarked))
+	count := len(lists.Filter(items, isMarked))
 	if count > 0 && l.book.Folder() != "" {
 		l.line("%s your attention; to see why, run: %s", textfmt.Plural(count, "of these grades needs", "of these grades need"),
 			suggest.Command("decide %s", l.book.Folder()))

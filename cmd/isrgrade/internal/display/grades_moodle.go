@@ -1,6 +1,7 @@
 package display
 
 import (
+	"cmp"
 	"io"
 	"slices"
 	"strings"
@@ -23,10 +24,12 @@ func moodleList(out io.Writer, r moodleroute.Result, book grades.Grades, command
 func MoodleChanges(out io.Writer, r moodleroute.Result, book grades.Grades, command GradesCommand) {
 	l := moodleList(out, r, book, command)
 	var changes, pagesAlone []string
+	var written []gradeplan.Item
 	for _, w := range r.Writes {
-		for at, it := range w.Items {
+		written = append(written, w.Items...)
+		for _, it := range w.Items {
 			if it.Write != nil {
-				changes = append(changes, describeWrite(w, at)+openMark(it.HasOpenEntry))
+				changes = append(changes, describeWrite(w, it)+openMark(it.HasOpenEntry))
 			} else if w.Grade == nil {
 				pagesAlone = append(pagesAlone, planreport.Label(it))
 			}
@@ -37,7 +40,7 @@ func MoodleChanges(out io.Writer, r moodleroute.Result, book grades.Grades, comm
 	for _, change := range changes {
 		l.line("  %s", change)
 	}
-	l.countOpen(r.Plan)
+	l.countOpen(written)
 	if pagesAlone != nil {
 		count := textfmt.Plural(len(pagesAlone), "student gets", "students get")
 		l.line("%s only a new page: %s", count, textfmt.FirstFew(pagesAlone, maxNamedStudents))
@@ -65,12 +68,10 @@ func MoodleChanges(out io.Writer, r moodleroute.Result, book grades.Grades, comm
 
 const maxNamedStudents = 20
 
-func describeWrite(w moodleroute.Write, item int) string {
-	it, old := w.Items[item], "(empty)"
+func describeWrite(w moodleroute.Write, it gradeplan.Item) string {
+	old := cmp.Or(planreport.EarlierGrade(it), "(empty)")
 	if it.Grade.Points != nil {
 		old = it.Grade.Points.String()
-	} else if earlier := w.InGradebook[item]; earlier != nil {
-		old = earlier.String() + " (for an earlier attempt)"
 	}
 	text := planreport.Label(it) + ": " + old + " -> " + it.Write.String()
 	if w.UsesEmptyAttempt {
@@ -115,7 +116,7 @@ func MoodleVerification(out io.Writer, r, listed moodleroute.Result, book grades
 		l.line("%s has %s in the results, but Moodle does not list that student for you.", d.Student, d.Score)
 	}
 	if r.Surprises == nil {
-		l.adviseSending(r, news, listed)
+		l.adviseSending(r, news)
 	}
 	MoodleSurprises(out, r, book, command)
 	writeOpenEntries(out, book)
@@ -144,11 +145,9 @@ func MoodleSurprises(out io.Writer, r moodleroute.Result, book grades.Grades, co
 }
 
 // adviseSending offers the command for the grades and pages that can still be sent.
-func (l differenceList) adviseSending(r moodleroute.Result, news []planreport.Difference, listed moodleroute.Result) {
-	isOfGroup := func(n moodleroute.Note) bool { return n.Kind == moodleroute.GroupWouldReopen }
-	hasGroup := slices.ContainsFunc(listed.Unsent, isOfGroup)
+func (l differenceList) adviseSending(r moodleroute.Result, news []planreport.Difference) {
 	switch {
-	case slices.ContainsFunc(news, func(d planreport.Difference) bool { return d.CanWrite }) && !hasGroup:
+	case slices.ContainsFunc(news, func(d planreport.Difference) bool { return d.CanWrite }):
 		l.offer("To send the scores", Write)
 	case r.Writes != nil:
 		l.offer(textfmt.Plural(len(r.Writes), "page is", "pages are")+" not sent yet. To send them", Write)
@@ -189,7 +188,7 @@ func noteTitle(kind moodleroute.NoteKind) string {
 		moodleroute.Frozen: "not saved by Moodle, which from release 5.3 keeps a grade that is released or ready for " +
 			"that; set the workflow back to \"In marking\", and send again",
 		moodleroute.Stranded: "grades that will not reach the gradebook, because Moodle has reopened the attempt " +
-			"while it kept them back; release or reveal them, and verify then says how each can be entered",
+			"while it kept them back; release them, and verify then says how each can be entered",
 		moodleroute.LockedAtScore: "locked or overridden in the gradebook, which has the final score; " +
 			"nothing is sent",
 		moodleroute.Unrevealed:       "grades that reach the gradebook once you reveal the students' identities",

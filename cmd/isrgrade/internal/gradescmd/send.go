@@ -94,6 +94,9 @@ func newMoodleJob(c *console.Console, ctx *cli.Context, book grades.Grades) (*mo
 		return nil, err
 	}
 	j.moodle, err = book.ReadMoodle(ctx.Context, session.Client, config.FindTrack)
+	if err == nil && book.Run.Late != nil && j.moodle.Live.GradePenalty == moodle.Yes {
+		return nil, moodlelogin.TwoPenalties(cmp.Or(book.Run.Config.Path, config.FileName))
+	}
 	return j, exit.ClassError(moodlelogin.Explain(err))
 }
 

@@ -37,7 +37,7 @@ func (it *Item) keepsEarlierGrade() bool {
 	if len(it.Results) > 0 || it.Write != nil {
 		return false
 	}
-	return it.Status.HasEarlierGrade || it.gradeOfEarlierAttempt() != nil
+	return it.Status.EarlierGrade != nil || it.gradeOfEarlierAttempt() != nil
 }
 
 // isArrivalUnknown reports whether a grade was written into a reopened attempt, and the platform may still show that

@@ -142,7 +142,7 @@ func (p *planner) advise(it *Item) {
 	switch {
 	case rule.remedy == replaceIt && canReplace:
 		d.IsConflict, d.CanReplace = true, true
-	case it.Obstacle == EmptyAttemptIsLate: // The instructor must type the score.
+	case it.Obstacle == EmptyAttemptIsLate, it.Obstacle == LostOnReopening: // The reason says what to do.
 	case rule.remedy == writeIt && it.Obstacle == None:
 		d.CanWrite = true
 	default:

@@ -95,6 +95,8 @@ func (p *planner) whyRefused(it *Item, grade result.Points) Reason {
 		return AboveMaximum
 	case it.Status.IsReopened && it.Status.PenalizesEmptyAttempt:
 		return EmptyAttemptIsLate
+	case it.Status.LosesGradeOnReopening && p.Features.Attempts.Opens(it.Status.Attempt, grade):
+		return LostOnReopening
 	}
 	return None
 }

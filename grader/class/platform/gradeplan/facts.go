@@ -25,13 +25,15 @@ type Status struct {
 	HidesEarlierAttempt bool
 	// PenalizesEmptyAttempt is set if the platform's late penalty may take the empty attempt for late work.
 	PenalizesEmptyAttempt bool
+	// LosesGradeOnReopening is set if a grade that opens the next attempt would never reach the gradebook.
+	LosesGradeOnReopening bool
 
 	NeedsGrade   bool // the platform shows a mark for ungraded work in place of the grade, or beside it
 	MayHideGrade bool // the student may have a grade, although the platform shows none
 	// HasChangedWork is set if the platform knows that its work is not the version that was graded.
 	HasChangedWork bool
-	// HasEarlierGrade is set if the newest attempt has no grade, and the gradebook still has that of an earlier one.
-	HasEarlierGrade bool
+	// EarlierGrade is the grade of an earlier attempt that the gradebook still has, if the newest attempt has none.
+	EarlierGrade *result.Points
 }
 
 // A WorkState says what a student has handed in, perhaps in an earlier attempt.

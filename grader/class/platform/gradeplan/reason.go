@@ -22,6 +22,7 @@ const (
 	Locked
 	AboveMaximum
 	EmptyAttemptIsLate // see [Status.PenalizesEmptyAttempt]
+	LostOnReopening    // see [Status.LosesGradeOnReopening]
 	IntoEmptyAttempt   // only [Choices.Replace] writes there
 	Kept               // see [Choices.Keep]
 

@@ -143,8 +143,11 @@ func (s situation) ann() gradeplan.Recipient {
 		IsLocked: s.locked, IsStaff: s.testStudent, IsOutdated: s.outdated,
 	}
 	ann.Status = gradeplan.Status{
-		IsReopened: s.reopened, HidesEarlierAttempt: s.reopened, HasEarlierGrade: s.earlierGrade,
+		IsReopened: s.reopened, HidesEarlierAttempt: s.reopened,
 		NeedsGrade: s.cell == "Needs Grading", HasChangedWork: s.changedWork,
+	}
+	if s.earlierGrade {
+		ann.Status.EarlierGrade = new(result.Hundred)
 	}
 	if s.showsWork {
 		ann.Status.Work = gradeplan.NoWork

@@ -48,7 +48,9 @@ func (s *student) forPlan(a moodle.Assignment) gradeplan.Recipient {
 	version := s.Work.Version()
 	status := s.statusOf(a)
 	status.HasChangedWork = version != s.person.Graded && (s.person.Graded != "" || len(s.Work.Files()) > 0)
-	status.HasEarlierGrade = grade.Points == nil && s.Newest.Attempt > 0 && s.inGradebook() != nil
+	if grade.Points == nil && s.Newest.Attempt > 0 {
+		status.EarlierGrade = s.inGradebook()
+	}
 	return gradeplan.Recipient{
 		Ref: uploaded.Row{Student: s.person.Student}, ShownID: s.person.Keys[0],
 		Version: version, Grade: grade, IsLocked: s.isLocked(), Status: status,
@@ -67,6 +69,8 @@ func (s *student) statusOf(a moodle.Assignment) gradeplan.Status {
 	// Moodle's penalty takes the time at which an attempt was reopened for that of its work.
 	isInTime := s.isDueKnown && (s.due.IsZero() || !s.Newest.TimeModified.After(s.due))
 	status.PenalizesEmptyAttempt = a.GradePenalty != moodle.No && !isInTime
+	// A release passes on only the newest attempt's grade. Under "untilpass", no attempt opens before the release.
+	status.LosesGradeOnReopening = s.isUnreleased(a) && a.AttemptReopenMethod == "automatic"
 	if a.TeamSubmission {
 		status.MayHideGrade = !s.Work.HasWork() && (a.IsBlind() || s.isUnreleased(a))
 	}

@@ -90,7 +90,7 @@ func (b *Book) arrivalOf(s *student, it gradeplan.Item) (kind NoteKind, isNoted 
 	switch {
 	case it.IsLocked:
 		return LockedAtScore, true
-	case (b.Live.IsBlind() || s.isUnreleased(b.Live.Assignment)) && attempt < s.Newest.Attempt:
+	case s.isUnreleased(b.Live.Assignment) && attempt < s.Newest.Attempt: // Revealing passes on every attempt.
 		return Stranded, true
 	case b.Live.IsBlind():
 		return Unrevealed, true
@@ -115,10 +115,15 @@ func (s *student) gradebookText() string {
 
 // explainRefusals keeps the report from advising to send a score that cannot be written.
 func (b *Book) explainRefusals(r *Result) {
-	for i, d := range r.Differences {
-		isRefused := func(s *student) bool { return s.isRefused() && s.person.Keys[0] == d.Key }
-		if slices.ContainsFunc(b.students, isRefused) {
-			r.Differences[i].Why, r.Differences[i].Remedies = "Moodle refuses to show the student", gradeplan.Remedies{}
+	unwritable := slices.Concat(r.unwritable...)
+	for i := range r.Differences {
+		d := &r.Differences[i]
+		isMeant := func(s *student) bool { return s.person.Keys[0] == d.Key }
+		switch {
+		case slices.ContainsFunc(b.students, func(s *student) bool { return s.isRefused() && isMeant(s) }):
+			d.Why, d.Remedies = "Moodle refuses to show the student", gradeplan.Remedies{}
+		case d.CanWrite && slices.ContainsFunc(unwritable, isMeant):
+			d.Why, d.Remedies = "the score cannot be sent; grade the group in Moodle", gradeplan.Remedies{}
 		}
 	}
 }

@@ -27,8 +27,6 @@ type draft struct {
 	// unedited pages and the rest.
 	listed        []moodle.File
 	pages, others []attachment
-
-	isThere bool // Moodle has a page that says the same
 }
 
 type attachment struct {
@@ -55,13 +53,18 @@ func (s *sender) prepare(ctx context.Context, w Write) (draft, error) {
 	if err == nil && w.Page != nil {
 		err = s.addPage(ctx, w, &d)
 	}
-	if !moodle.IsRefusal(err) && !errors.Is(err, moodle.ErrTooLarge) && !errors.Is(err, moodle.ErrFileChanged) {
+	if !isAboutFile(err) {
 		return d, err
 	}
 	if w.Page != nil {
 		s.fail(PageRefused, w, ": "+err.Error())
 	}
 	return d, nil
+}
+
+// isAboutFile reports whether an error concerns only the transfer of one file.
+func isAboutFile(err error) bool {
+	return moodle.IsRefusal(err) || errors.Is(err, moodle.ErrTooLarge) || errors.Is(err, moodle.ErrFileChanged)
 }
 
 // download gets the files that Moodle has. A write without a page needs them only in case of a [Surprise].
@@ -83,12 +86,6 @@ func (b *Book) download(ctx context.Context, w Write) (draft, error) {
 
 // addPage uploads the page with the colleagues' files, and sets the draft's id if that succeeds.
 func (s *sender) addPage(ctx context.Context, w Write, d *draft) (err error) {
-	for _, page := range d.pages {
-		if w.Grade == nil && pages.SaysTheSame(page.content, w.Page.HTML) {
-			d.name, d.isThere = page.Name, true
-			return nil
-		}
-	}
 	d.name = pageName
 	for _, other := range d.others {
 		if other.Name == pageName {
@@ -167,6 +164,30 @@ func (b *Book) hasSentPage(s *student, attempt int, page pages.Page) bool {
 	}
 	isThere := !b.listsFiles(s, attempt) || slices.ContainsFunc(s.feedbackFiles(attempt), isPage)
 	return receipt.Page == page.Digest && isThere
+}
+
+// RecognizePages adds to the log each page that Moodle has already, although the log does not say so. It may have come
+// from feedback.zip, from an older release, or from a command that was killed. [Book.Pages] must be set.
+func (b *Book) RecognizePages(ctx context.Context) error {
+	for _, s := range b.students {
+		attempt, _ := s.gradedAttempt(b.Live.Assignment)
+		page, hasPage := b.Pages[s.person.ID]
+		for _, file := range s.feedbackFiles(attempt) {
+			if !hasPage || !isPageName(file.Name) || b.Log.isSentPage(s, file) || b.hasSentPage(s, attempt, page) {
+				continue
+			}
+			content, err := b.Client.Download(ctx, file)
+			if err == nil && b.IsUnedited(content) && pages.SaysTheSame(content, page.HTML) {
+				err = b.Log.update([]*student{s}, func(_ int, receipt *Receipt) {
+					receipt.Page, receipt.PageName, receipt.PageTime = page.Digest, file.Name, file.TimeModified
+				})
+			}
+			if err != nil && !isAboutFile(err) {
+				return err
+			}
+		}
+	}
+	return nil
 }
 
 // RevealedNames returns the students' names by the ids of their submissions, once blind marking has ended. The last run

@@ -23,7 +23,8 @@ type Result struct {
 	// Surprises are those that nobody has answered. While there is one, [Book.Send] writes nothing.
 	Surprises []Surprise
 
-	answered []*student
+	answered   []*student
+	unwritable [][]*student // the members of each group that is noted as [GroupWouldReopen]
 }
 
 // HasArrived reports whether Moodle has every grade, as far as that is not the instructor's to release.
@@ -67,6 +68,14 @@ func (b *Book) Plan(class gradeplan.ClassWork, history gradeplan.History, choice
 	}
 	r := Result{Report: planreport.New(plan, terms), Plan: plan, Name: a.Name}
 	b.schedule(&r)
+	if choices.Verify && a.TeamSubmission { // Only a plan with writes shows which groups cannot get theirs.
+		choices.Verify = false
+		sending, _ := b.Plan(class, history, choices) // No error depends on that choice.
+		r.unwritable = sending.unwritable
+	}
+	for _, members := range r.unwritable {
+		r.Unsent = addNote(r.Unsent, GroupWouldReopen, members[0].groupLabel())
+	}
 	r.Unsent = append(r.Unsent, b.failures...)
 	b.checkArrival(&r)
 	b.findSurprises(&r)

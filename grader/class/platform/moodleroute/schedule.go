@@ -20,9 +20,6 @@ type Write struct {
 	// OpensAttempt is set if Moodle may answer it with a new attempt. UsesEmptyAttempt is set if the student has handed
 	// in nothing for the present one, which is then lost. A grade for an earlier attempt would not reach the gradebook.
 	OpensAttempt, UsesEmptyAttempt bool
-	// InGradebook has for each item the grade that the write replaces in the gradebook, or nil. It may be that of an
-	// earlier attempt. It is set only with Grade.
-	InGradebook []*result.Points
 
 	students []*student
 	bases    []basis // what the plan has seen of each
@@ -78,7 +75,7 @@ func (b *Book) scheduleUnit(r *Result, unit Write, isWhole bool) {
 		}
 	}
 	if slices.ContainsFunc(writes, func(w Write) bool { return w.OpensAttempt }) {
-		r.Unsent = addNote(r.Unsent, GroupWouldReopen, unit.students[0].groupLabel())
+		r.unwritable = append(r.unwritable, unit.students)
 		return
 	}
 	for _, w := range writes {
@@ -139,9 +136,6 @@ func (b *Book) forNewestAttempt(w Write) Write {
 	w.attempt = newest.Attempt
 	w.OpensAttempt = attemptRules(b.Live.Assignment).Opens(newest.Attempt, *w.Grade)
 	w.UsesEmptyAttempt = w.OpensAttempt && !newest.HasWork()
-	for _, s := range w.students {
-		w.InGradebook = append(w.InGradebook, s.inGradebook())
-	}
 	return w
 }
 

@@ -33,11 +33,6 @@ type sender struct {
 // Send makes the writes of a plan, and calls progress before the first and after each. It then reads the class again,
 // so that the next [Book.Plan] shows what has arrived, and any [Surprise]. After an error, a new plan finishes the job.
 func (b *Book) Send(ctx context.Context, r Result, progress func(done, all int)) (Sent, error) {
-	for _, note := range r.Unsent {
-		if note.Kind == GroupWouldReopen { // A plan that only verifies does not find these.
-			b.failures = append(b.failures, note)
-		}
-	}
 	if err := b.Log.forgetSurprises(r.answered); err != nil || r.Surprises != nil || r.Writes == nil {
 		return Sent{}, err
 	}

@@ -125,7 +125,7 @@ func TestWhenTheGradebookKeepsTheGradeOfAnEarlierAttempt(t *testing.T) {
 		{"the file had none", record{attempts: []attempt{{withFile, ""}, {withText, ""}}}, false},
 		{"there is no earlier attempt", record{attempts: []attempt{{withText, ""}}, gradebook: "80"}, false},
 	} {
-		if got := test.given.student(t).forPlan(moodle.Assignment{}).Status.HasEarlierGrade; got != test.want {
+		if got := test.given.student(t).forPlan(moodle.Assignment{}).Status.EarlierGrade != nil; got != test.want {
 			t.Errorf("%s: got %t", test.situation, got)
 		}
 	}
@@ -205,7 +205,7 @@ func TestWhatIsSaidAboutTheGradebook(t *testing.T) {
 		{"it has that of a reopened attempt", plain, record{attempts: reopened, gradebook: "80"}, "", none},
 		{"it is overridden", plain, record{attempts: graded, gradebook: "80", isOverridden: true}, "", LockedAtScore},
 		{"blind marking", blind, record{attempts: graded}, "", Unrevealed},
-		{"blind marking of a reopened attempt", blind, record{attempts: reopened}, "", Stranded},
+		{"blind marking of a reopened attempt", blind, record{attempts: reopened}, "", Unrevealed},
 		{"a workflow", workflow, record{attempts: graded}, "", Unreleased},
 		{"a workflow for a reopened attempt", workflow, record{attempts: reopened}, "", Stranded},
 		{"a penalty for late work", penalty, record{attempts: graded, gradebook: "70"}, "late", Penalized},

@@ -29,9 +29,6 @@ func (e lostWrite) Unwrap() error { return e.error }
 // these students is a failure instead.
 func (s *sender) send(ctx context.Context, w Write) (isDone bool, err error) {
 	d, err := s.prepare(ctx, w) // This takes longest, so it comes before the last read.
-	if d.isThere {
-		return false, s.Log.update(w.students, func(at int, receipt *Receipt) { w.recordPage(at, d, receipt) })
-	}
 	if err != nil || d.id == 0 && w.Grade == nil {
 		return false, err
 	}
@@ -176,15 +173,11 @@ func (w Write) recordArrival(at int, d draft, receipt *Receipt) {
 	if d.id == 0 {
 		return
 	}
-	w.recordPage(at, d, receipt)
+	receipt.Page, receipt.PageName = w.Page.Digest, d.name
+	receipt.PageTime = w.students[at].feedbackFile(w.attempt, d.name).TimeModified
 	if d.others == nil {
 		receipt.OnlyPageAt = w.students[at].record.TimeModified
 	}
-}
-
-func (w Write) recordPage(at int, d draft, receipt *Receipt) {
-	receipt.Page, receipt.PageName = w.Page.Digest, d.name
-	receipt.PageTime = w.students[at].feedbackFile(w.attempt, d.name).TimeModified
 }
 
 // hasArrived reports whether each student now has the grade and the page.

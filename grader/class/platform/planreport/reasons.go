@@ -40,7 +40,8 @@ func (t Terms) explain(reason gradeplan.Reason, it gradeplan.Item, shown string)
 		return "held: " + it.Hold.Reason()
 	case gradeplan.HasText:
 		return t.hasGrade(shown)
-	case gradeplan.OnScale, gradeplan.Locked, gradeplan.AboveMaximum, gradeplan.EmptyAttemptIsLate:
+	case gradeplan.OnScale, gradeplan.Locked, gradeplan.AboveMaximum, gradeplan.EmptyAttemptIsLate,
+		gradeplan.LostOnReopening:
 		return t.whyRefused(reason, it.Scores[0], it)
 	case gradeplan.IntoEmptyAttempt:
 		return whyNotIntoEmptyAttempt(it)
@@ -96,6 +97,9 @@ func (t Terms) whyRefused(reason gradeplan.Reason, grade result.Points, it grade
 		const text = "the attempt is reopened and empty, and %s's late penalty would take it for late work; " +
 			"type %s into the gradebook, under Grades in the course"
 		return fmt.Sprintf(text, t.Platform, grade)
+	case gradeplan.LostOnReopening:
+		return "the grade would open the next attempt before its release, and never reach the gradebook; " +
+			`set "Grant attempts" to "Manually" in the assignment, and send again`
 	case gradeplan.OnScale:
 		because = "the assignment is graded on a scale"
 	case gradeplan.Locked:

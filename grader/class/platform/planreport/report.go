@@ -59,6 +59,7 @@ type Report struct {
 type Difference struct {
 	Student      string // the name and the id
 	Grade, Score string // "" for none
+	Earlier      string // see [EarlierGrade]
 	Why          string
 	Before       string // the grade before it was changed on the platform, or ""
 
@@ -139,7 +140,7 @@ func (t Terms) unmatched(author gradeplan.Author) Difference {
 func (t Terms) difference(it gradeplan.Item, shown string) Difference {
 	d := Difference{
 		Student: Label(it), Grade: shown, Score: t.numbers(it.Scores), Why: t.whyDifferent(it, shown),
-		ID: it.ID(), Key: it.Key(), IsLocked: it.IsLocked, Remedies: it.Difference.Remedies,
+		ID: it.ID(), Key: it.Key(), IsLocked: it.IsLocked, Remedies: it.Difference.Remedies, Earlier: EarlierGrade(it),
 	}
 	if it.Write != nil {
 		d.Grade = t.Number(*it.Write)
@@ -162,6 +163,14 @@ func (t Terms) numbers(all []result.Points) string {
 		texts = append(texts, t.Number(points))
 	}
 	return strings.Join(texts, " or ")
+}
+
+// EarlierGrade describes a student's [gradeplan.Status.EarlierGrade], or returns "".
+func EarlierGrade(it gradeplan.Item) string {
+	if it.Status.EarlierGrade == nil {
+		return ""
+	}
+	return it.Status.EarlierGrade.String() + " (for an earlier attempt)"
 }
 
 // Label returns a student's name and id, as the platform has them.

@@ -190,7 +190,8 @@ func (s Sheets) entriesAfterRoster(matched, rows uploaded.Rows) []Entry {
 
 // afterRun returns s without the information that a run has made obsolete. The arguments hold each student's facts before and
 // after the run. If a student's status, files or score have changed, the run has newer information than the sheets, so the
-// status or the entries that the sheets gave for that student are dropped.
+// status or the entries that the sheets gave for that student are dropped. The hold of a draft lasts as
+// long as the work is one.
 func (s Sheets) afterRun(last, now map[string]Facts) Sheets {
 	s.Statuses = maps.Clone(s.Statuses)
 	maps.DeleteFunc(s.Statuses, func(id string, _ Status) bool {
@@ -198,8 +199,10 @@ func (s Sheets) afterRun(last, now map[string]Facts) Sheets {
 	})
 	s.SheetEntries = slices.DeleteFunc(slices.Clone(s.SheetEntries), func(entry Entry) bool {
 		was, is := last[entry.ID], now[entry.ID]
-		isSubmitted := entry.Kind == KindHeldDraft && was.Draft && !is.Draft
-		return is.Files != was.Files || is.Score != was.Score || isSubmitted
+		if entry.Kind == KindHeldDraft && (was.Draft || is.Draft) {
+			return !is.Draft
+		}
+		return is.Files != was.Files || is.Score != was.Score
 	})
 	for i, entry := range s.SheetEntries {
 		// The student still has no submission, but the reason against a zero may be gone.
