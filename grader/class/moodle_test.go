@@ -13,6 +13,7 @@ import (
 	"pgregory.net/rapid"
 
 	"isrgrade/grader/class/grades"
+	"isrgrade/grader/class/platform/gradeplan"
 	"isrgrade/grader/class/platform/planreport"
 	"isrgrade/grader/class/platform/sheetroute"
 	"isrgrade/grader/class/record/assessment"
@@ -98,8 +99,9 @@ func TestAnUploadChangesExactlyTheCellsThatFillListed(t *testing.T) {
 				graded.Result.Score = rapid.SampledFrom([]result.Points{0, 1582, 7909, 10000}).Draw(r, "score")
 			}
 			download := m.download(rapid.SampledFrom(teachers).Draw(r, "teacher"))
-			filling := term.fill(download, sheetroute.Options{})
-			if rapid.Bool().Draw(r, "fill twice") && !bytes.Equal(term.fill(download, sheetroute.Options{}).Text, filling.Text) {
+			options := term.replacingEmptyAttempts(download)
+			filling := term.fill(download, options)
+			if rapid.Bool().Draw(r, "fill twice") && !bytes.Equal(term.fill(download, options).Text, filling.Text) {
 				r.Fatal("the same command writes another file")
 			}
 			checkUpload(r, m, filling)
@@ -123,6 +125,20 @@ func TestAnUploadChangesExactlyTheCellsThatFillListed(t *testing.T) {
 			}
 		}
 	})
+}
+
+// replacingEmptyAttempts returns the options of an instructor who wants each correction, also into an empty attempt.
+func (term *moodleTerm) replacingEmptyAttempts(download []byte) (options sheetroute.Options) {
+	preview, err := term.plan(download, options)
+	if err != nil {
+		term.t.Fatal(err)
+	}
+	for _, it := range preview.Plan.Items {
+		if it.Obstacle == gradeplan.IntoEmptyAttempt {
+			options.Replace = append(options.Replace, it.Key())
+		}
+	}
+	return options
 }
 
 // checkUpload uploads the file, and ticks the box only if fill says so.

@@ -112,7 +112,8 @@ func scriptStatus(ts *testscript.TestScript, negated bool, args []string) {
 // exit status 2, one line on standard error, and nothing on standard output.
 func scriptRefused(ts *testscript.TestScript, negated bool, args []string) {
 	scriptStatus(ts, negated, append([]string{"2", "isrgrade"}, args...))
-	message := strings.TrimSpace(ts.ReadFile("stderr"))
+	progress := regexp.MustCompile(`(?m)^choosing the cases: .*\n`) // gen prints this only on a slow machine.
+	message := strings.TrimSpace(progress.ReplaceAllString(ts.ReadFile("stderr"), ""))
 	if ts.ReadFile("stdout") != "" || !strings.HasPrefix(message, "isrgrade: ") || strings.Contains(message, "\n") {
 		ts.Fatalf("want one line on standard error and no other output")
 	}
