@@ -1,6 +1,8 @@
 package session
 
 import (
+	"fmt"
+	"path"
 	"reflect"
 	"slices"
 
@@ -16,24 +18,41 @@ import (
 // A final score follows the lateness and the late rule of each run, although neither changes a stored result.
 
 // MatchLateness gives each submission the lateness of its graded version. Unchanged work stays as late as it was, if
-// this run's download and roster do not tell, or speak of a newer version.
+// this run's download and roster do not tell. If they show that the same files were handed in again, those count as the
+// newer version, whose score is held until the instructor confirms that the download was new.
 func (u *Update) MatchLateness() {
 	s := u.Session
 	for _, submissions := range [][]collect.Submission{s.Class, s.Submissions} {
 		for i, submission := range submissions {
 			last := s.Store.Shown[submission.ID]
-			hasNewer := slices.ContainsFunc(s.Store.Rows, func(row uploaded.Row) bool {
-				return row.ID == submission.ID && row.Submission.IsNewer
-			})
+			row := s.Store.Rows.MostChanged(submission.ID)
+			if submission.Late.IsKnown {
+				submissions[i].Late.Changes = row.Submission.Changes
+			}
+			hasNewer := row.Submission.IsNewer
 			isSame := last.Files == s.Keys[submission.ID].Content
 			switch {
-			case isSame && (!submission.Late.IsKnown || hasNewer):
+			case isSame && (!submission.Late.IsKnown || s.keepsEarlierVersion(row, last.Late)):
 				submissions[i].Late = last.Late
 			case !isSame && last.Files != "" && u.hasSameWorksheet && !hasNewer && s.Scope.Late != nil:
 				submissions[i].Late = late.Lateness{} // The worksheet is about the files that these have replaced.
 			}
 		}
 	}
+}
+
+// keepsEarlierVersion reports whether a row shows a newer version than the one with the lateness last, which does not
+// count: nothing is handed in now, or the instructor has accepted the score of the earlier one.
+func (s *Session) keepsEarlierVersion(row uploaded.Row, last late.Lateness) bool {
+	isAccepted := row.Accepted != nil || s.Store.Commands[row.ID].Facts.HasAnswer(decision.ResubmissionKey(row))
+	isHandedIn := row.Snapshot.IsHandedIn && !row.Snapshot.IsReopened
+	return row.Submission.IsNewerThan(last.Changes) && (isAccepted || !isHandedIn)
+}
+
+// uploadOf returns the value of [decision.Facts.Upload]. Gradescope has the number of an upload in its folder's name.
+func uploadOf(submission collect.Submission) string {
+	l := submission.Late
+	return fmt.Sprintf("%s %d %d %d", path.Base(submission.Program), submission.Version.Upload, l.HandedIn, l.Changes)
 }
 
 // noteLateChanges adds a change for each score that has moved without a new result.

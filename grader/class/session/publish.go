@@ -193,7 +193,7 @@ func (s *Session) currentFacts(m manifest.Manifest, submissions []collect.Submis
 			all[submission.ID] = decision.Facts{
 				Files: s.Keys[submission.ID].Content, Score: ScoreText(measured.Result),
 				Members: memberNames(submission), Late: measured.Late, Draft: isDraft,
-				HasRule: m.Late != nil,
+				HasRule: m.Late != nil, Upload: uploadOf(submission),
 			}
 		}
 	}

@@ -12,6 +12,7 @@ import (
 	"isrgrade/grader/class/report/attention"
 	"isrgrade/grader/class/session"
 	"isrgrade/grader/result"
+	"isrgrade/internal/suggest"
 	"isrgrade/internal/textfmt"
 )
 
@@ -110,6 +111,10 @@ func Effects(w io.Writer, outDir, note string, all []decide.Effect, done session
 		}
 		line := fmt.Sprintf("%s: %s (%s)", effect.Student.Label(), change, strings.Join(notes, "; "))
 		fmt.Fprintln(w, textfmt.Visible(line))
+		if hold := done.Summary.Attention.HoldOf(effect.Student.ID); hold != nil {
+			fmt.Fprintf(w, "  the score is held: %s\n", textfmt.Visible(hold.Reason()))
+			fmt.Fprintf(w, "  for the commands that end the hold, run: %s\n", suggest.Command("decide %s", outDir))
+		}
 	}
 	if note != "" {
 		fmt.Fprintf(w, "the student will see the note: %s\n", textfmt.Visible(note))

@@ -17,7 +17,7 @@ const keyFiles = "files"
 // about itself.
 func (a Adjustment) answers(key string) bool {
 	switch key {
-	case KeyLateOfOtherFiles:
+	case KeyLateOfOtherFiles, KeyStaleAcceptance:
 		return a.Reviewed || a.Points != nil || a.Late != nil
 	case KeyStaleDeduction:
 		return a.Reviewed || a.SetsScore()

@@ -105,5 +105,6 @@ const (
 
 	KeyLateOfOtherFiles   = KeyLate + KeyDetail + "set for other files"
 	KeyStaleDeduction     = KeyLate + KeyDetail + "stale deduction"
+	KeyStaleAcceptance    = KeyLate + KeyDetail + "stale acceptance"
 	KeyReplacedByLateWork = KeyLate + KeyDetail + "replaced a version"
 )

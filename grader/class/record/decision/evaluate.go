@@ -35,6 +35,7 @@ type Facts struct {
 	Score   string `json:"score,omitempty"`     // the measured score of 100, or "judge_error"; "" without a submission
 	Members string `json:"members,omitempty"`   // the names of a group's members, if known
 	HasRule bool   `json:"late_rule,omitempty"` // whether the assignment has a late rule
+	Upload  string `json:"upload,omitempty"`    // changes if the same files are handed in again; "" if unknown
 	Status
 	InSheet *Status  `json:"in_sheet,omitempty"` // the status that a grade sheet had shown; nil if none had
 	Entries []string `json:"entries,omitempty"`  // the keys of the student's entries on the list "Needs your attention"
@@ -100,8 +101,8 @@ func (d Decision) outdated() Message {
 		return Message{}
 	}
 	changes := workChanges(d.Seen, d.Now, d.Total)
-	// A late rule follows the lateness by itself, unless the decision takes its place.
-	if !d.Now.HasRule || d.Points != nil || d.Late != nil {
+	// A late rule follows the lateness by itself, unless the decision takes its place, or has done so before.
+	if !d.Now.HasRule || d.Points != nil || d.Late != nil || d.HasLateDoubt(KeyStaleDeduction) {
 		changes = append(changes, lateChange(d.Seen.Late, d.Now.Late)...)
 	}
 	changes = append(changes, draftChange(d.Seen.Draft, d.Now.Draft)...)

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"testing"
+	"time"
 
 	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/record/late"
@@ -71,6 +72,10 @@ func TestWhichDecisionsLatenessPutsInDoubt(t *testing.T) {
 		"it is older than the rule":     {deduct, facts("a", hour, false), facts("a", hour, true), KeyStaleDeduction},
 		"older, but for punctual work":  {deduct, facts("a", onTime, false), facts("b", hour, true), ""},
 		"it was made under the rule":    {deduct, facts("a", hour, true), facts("b", day, true), ""},
+		"an acceptance before the rule": {Adjustment{}, facts("a", hour, false), facts("a", hour, true), KeyStaleAcceptance},
+		"one of punctual work":          {Adjustment{}, facts("a", onTime, false), facts("b", hour, true), ""},
+		"one under the rule":            {Adjustment{}, facts("a", hour, true), facts("a", hour, true), ""},
+		"an excuse before the rule":     {excuse, facts("a", hour, false), facts("a", hour, true), ""},
 		"another command came between":  {deduct, unanswered, facts("a", hour, false), KeyStaleDeduction},
 		"an excuse, and new files":      {excuse, facts("a", hour, true), facts("b", day, true), KeyLateOfOtherFiles},
 		"an excuse, and the same files": {excuse, facts("a", hour, true), facts("a", day, true), ""},
@@ -79,6 +84,38 @@ func TestWhichDecisionsLatenessPutsInDoubt(t *testing.T) {
 	} {
 		if got := lateDoubts(test.set, test.seen, test.now); !slices.Equal(got, slices.DeleteFunc([]string{test.want}, isEmpty)) {
 			t.Errorf("%s: got %q, want %q", name, got, test.want)
+		}
+	}
+}
+
+func TestAnExtensionListsADeductionThatIsOlderThanTheRule(t *testing.T) {
+	for hadRule, want := range map[bool]string{false: "the work is no longer late", true: ""} {
+		d := Decision{Deduct: new(result.Points(200))}
+		d.Seen = Facts{Files: "a", Late: late.By(late.Hour), HasRule: hadRule}
+		d.Now = Facts{Files: "a", Late: late.By(0), HasRule: true}
+		if got := d.outdated().Advice; got != want {
+			t.Errorf("with a rule at the time (%t): got %q, want %q", hadRule, got, want)
+		}
+	}
+}
+
+func TestWhichWorkBecomesAnEarlierVersion(t *testing.T) {
+	hour, day := late.By(late.Hour), late.By(late.Day)
+	for name, test := range map[string]struct {
+		now     Facts
+		decided *late.Duration
+		want    []Version
+	}{
+		"other files":           {Facts{Files: "b", Upload: "1", Late: hour}, nil, []Version{{Earned: 9000, Late: hour}}},
+		"the same files, later": {Facts{Files: "a", Upload: "2", Late: day}, nil, []Version{{Earned: 9000, Late: hour}}},
+		"an earlier due date":   {Facts{Files: "a", Upload: "1", Late: day}, nil, nil},
+		"it was excused":        {Facts{Files: "b"}, new(late.Duration(0)), []Version{{Earned: 9000, Late: late.By(0)}}},
+	} {
+		last := Facts{Files: "a", Score: "90", Upload: "1", Late: hour}
+		s := Store{Shown: map[string]Facts{"ada": last}}
+		s.Commands = map[string]Record{"ada": {Adjustment: Adjustment{Late: test.decided}, Facts: last}}
+		if got := s.replaced("ada", test.now, time.Time{}); !slices.Equal(got, test.want) {
+			t.Errorf("%s: got %v, want %v", name, got, test.want)
 		}
 	}
 }

@@ -27,12 +27,18 @@ func lateDoubts(set Adjustment, seen, now Facts) (keys []string) {
 	if set.Deduct != nil && (isStale || slices.Contains(seen.Unanswered, KeyStaleDeduction)) {
 		keys = append(keys, KeyStaleDeduction)
 	}
+	// Before there was a rule, late work was excused by leaving its score as it was.
+	wasExcused := !set.SetsScore() && set.Late == nil && seen.Late.IsLate() && !seen.HasRule
+	if wasExcused && now.HasRule || slices.Contains(seen.Unanswered, KeyStaleAcceptance) {
+		keys = append(keys, KeyStaleAcceptance)
+	}
 	return keys
 }
 
-// HasLateDoubt reports whether the decision has the doubt [KeyLateOfOtherFiles] or [KeyStaleDeduction].
+// HasLateDoubt reports whether the decision has a doubt such as [KeyStaleDeduction].
 func (d Decision) HasLateDoubt(key string) bool {
-	return slices.Contains(lateDoubts(Adjustment{Deduct: d.Deduct, Late: d.Late}, d.Seen, d.Now), key)
+	set := Adjustment{Points: d.Points, Deduct: d.Deduct, Late: d.Late}
+	return slices.Contains(lateDoubts(set, d.Seen, d.Now), key)
 }
 
 // A Version is work of a student that had a score, and was then replaced.
@@ -42,15 +48,23 @@ type Version struct {
 	ReplacedAt time.Time     `json:"replaced"` // when the run began that found other work
 }
 
-// replacedBy returns the version with the facts f, if it had a score and the facts now are of later work. A student may
-// also hand in the same files again.
-func (f Facts) replacedBy(now Facts, at time.Time) []Version {
-	earned, hasScore := f.measured()
-	hasSameTime := now.Late.HandedIn != 0 && now.Late.HandedIn == f.Late.HandedIn
-	if !hasScore || now.Files == f.Files && (hasSameTime || !now.Late.IsLaterThan(f.Late)) {
+// replaced returns the version that the last reports showed of a student, if it had a score and the facts now are of
+// later work. A student may also hand in the same files again, but lateness that grows by itself is a changed due date.
+func (s Store) replaced(id string, now Facts, at time.Time) []Version {
+	last := s.Shown[id]
+	earned, hasScore := last.measured()
+	if !hasScore || now.Files == last.Files && (now.Upload == last.Upload || !now.Late.IsLaterThan(last.Late)) {
 		return nil
 	}
-	return []Version{{earned, f.Late, at}}
+	// If the last run had an old download, it has already recorded these files, with their own lateness.
+	wasOld := s.Rows.MostChanged(id).Submission.IsNewer && now.Upload == last.Upload
+	if all := s.Versions[id]; wasOld && all != nil && last.Late.IsLaterThan(all[len(all)-1].Late) {
+		return nil
+	}
+	if c := s.Commands[id]; c.Adjustment.Late != nil && c.Facts.Files == last.Files {
+		last.Late = late.By(*c.Adjustment.Late)
+	}
+	return []Version{{earned, last.Late, at}}
 }
 
 // Score returns the version's final score with a deduction of the given points, which may be nil.

@@ -41,8 +41,8 @@ func (s Store) After(run Snapshot) Store {
 	next.Arrived = s.arrivals(run, next.Shown)
 	next.Versions = map[string][]Version{}
 	maps.Copy(next.Versions, s.Versions)
-	for id, last := range s.Shown {
-		if replaced := last.replacedBy(next.Shown[id], run.Stamp.Time); replaced != nil {
+	for id := range s.Shown {
+		if replaced := s.replaced(id, next.Shown[id], run.Stamp.Time); replaced != nil {
 			next.Versions[id] = slices.Concat(s.Versions[id], replaced)
 		}
 	}

@@ -139,7 +139,9 @@ func (s Store) CommandFacts(id string, shown Facts, set Adjustment, undoes bool)
 		old.SheetEntries = withoutKey(old.SheetEntries, KeyNotInSheet)
 	}
 	for _, row := range s.Rows {
-		if accepts && row.ID == id && row.Submission.IsNewer {
+		// Points in place of the late rule say what the same files are worth, whenever they were handed in.
+		replacesRule := set.Points != nil && facts.HasRule && facts.Late.IsLate() && row.Submission.HadSameFiles
+		if (accepts || replacesRule) && row.ID == id && row.Submission.IsNewer {
 			facts.SheetEntries = lists.AppendNew(facts.SheetEntries, ResubmissionKey(row))
 		}
 	}

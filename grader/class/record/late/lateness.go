@@ -19,6 +19,8 @@ type Lateness struct {
 	// Due and HandedIn are the student's due date and the time of the work, in Unix time; 0 if unknown.
 	Due      int64 `json:"due,omitempty"`
 	HandedIn int64 `json:"handed_in,omitempty"`
+	// Changes is how many times Moodle's worksheets had shown a new date for the work that this lateness is about.
+	Changes int `json:"changes,omitempty"`
 	// HasPenalty is set if the platform is known to deduct points for late work itself.
 	HasPenalty bool `json:"penalty,omitempty"`
 }

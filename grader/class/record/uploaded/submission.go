@@ -51,6 +51,9 @@ func (s SubmissionState) Version() string {
 	return fmt.Sprintf("%d, %s", s.Changes, cmp.Or(s.Date(), NoDate))
 }
 
+// IsNewerThan reports whether the submission is newer than the graded files, and has changed more often than given.
+func (s SubmissionState) IsNewerThan(changes int) bool { return s.IsNewer && s.Changes > changes }
+
 // next returns s updated with seen, which is the submission as a new sheet shows it.
 func (s SubmissionState) next(seen SubmissionState) SubmissionState {
 	wasDated := isDate(s.Date())
@@ -154,6 +157,16 @@ func (rows Rows) Confirmed() Rows {
 // sheet showed that.
 func (rows Rows) HasNewer(id string) bool {
 	return slices.ContainsFunc(rows, func(row Row) bool { return row.ID == id && row.Submission.IsNewer && !row.Submission.HadSameFiles })
+}
+
+// MostChanged returns the row of an id, or for a group the one that has shown the most changes. It may be zero.
+func (rows Rows) MostChanged(id string) (most Row) {
+	for _, row := range rows {
+		if row.ID == id && row.Submission.Changes >= most.Submission.Changes {
+			most = row
+		}
+	}
+	return most
 }
 
 // Problem explains that the graded files are out of date, and what to do about it.

@@ -68,6 +68,7 @@ func (a Attention) ByStudent() Attention {
 			main.Also += wording.JoinWith(": ", "also", concern.Title, e.Reason) + "\n"
 			main.NotDismissible = main.NotDismissible && e.NotDismissible
 			main.NeedsLateness = main.NeedsLateness || e.NeedsLateness
+			main.CanExcuse = main.CanExcuse || e.CanExcuse
 			main.EarlierScore = cmp.Or(main.EarlierScore, e.EarlierScore)
 			main.NewDeduction = cmp.Or(main.NewDeduction, e.NewDeduction)
 			main.Offer = cmp.Or(main.Offer, e.Offer)

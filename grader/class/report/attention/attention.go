@@ -45,7 +45,7 @@ type AttentionEntry struct {
 	Score              string // the final score, which accepting keeps; "" if there is none
 	Offer              PointsOffer
 	// These are for late work that is held. EarlierScore is a value for --points, and NewDeduction one for --deduct.
-	NeedsLateness              bool
+	NeedsLateness, CanExcuse   bool
 	EarlierScore, NewDeduction string
 	// WhyHeld is set if the entry is part of a [Hold]. It is Reason in a form that needs no title.
 	WhyHeld string

@@ -80,7 +80,8 @@ func (c Concern) Choices(out string) (all []Choice) {
 		text := "or add --zero-missing to " + c.gradesCommand() + ", to give 0 to " + strings.Join(absent, ", ")
 		all = append(all, Choice{Text: text + "; an empty grade may be left out of the course total"})
 	}
-	if decided := c.idsWhere(func(e AttentionEntry) bool { return e.CanUndo && !e.HidesWork }); decided != nil {
+	canUndo := func(e AttentionEntry) bool { return e.CanUndo && !e.HidesWork && !c.isHeldByRule(e.ID) }
+	if decided := c.idsWhere(canUndo); decided != nil {
 		const text = "or, to remove the whole decision, with any points or deduction:"
 		all = append(all, Choice{text, DecideCommand(out, "--undo", decided...)})
 	}
@@ -112,11 +113,11 @@ func (c Concern) countChoices(out string) (all []Choice) {
 // acceptChoices says how to accept the entries. Students whose work is hidden by points are not named beside others,
 // so that accepting those does not also keep a zero.
 func (c Concern) acceptChoices(out string) []Choice {
-	isOneOfSeveral := map[string]bool{}
+	hasOwnChoice := map[string]bool{}
 	for _, e := range c.Entries {
-		isOneOfSeveral[e.ID] = isOneOfSeveral[e.ID] || e.IsOneOfSeveral
+		hasOwnChoice[e.ID] = hasOwnChoice[e.ID] || e.IsOneOfSeveral || e.NeedsLateness
 	}
-	c.Entries = lists.Filter(c.Entries, func(e AttentionEntry) bool { return !isOneOfSeveral[e.ID] })
+	c.Entries = lists.Filter(c.Entries, func(e AttentionEntry) bool { return !hasOwnChoice[e.ID] })
 	hiding := c.idsWhere(func(e AttentionEntry) bool { return e.HidesWork })
 	lead := ""
 	if hiding != nil && c.idsWhere(func(e AttentionEntry) bool { return !e.HidesWork && !e.NotDismissible }) != nil {

@@ -56,6 +56,18 @@ func Holds(class Index) map[string]Hold {
 	return all
 }
 
+// HoldOf returns the entries of the list that hold a student.
+func (a Attention) HoldOf(id string) (hold Hold) {
+	for _, concern := range a {
+		for _, e := range concern.Entries {
+			if e.ID == id && e.WhyHeld != "" {
+				hold = append(hold, e)
+			}
+		}
+	}
+	return hold
+}
+
 // heldText says which of the concern's students are held, and what follows from that. It is "" if none is.
 func (c Concern) heldText() string {
 	held := c.idsWhere(func(e AttentionEntry) bool { return e.WhyHeld != "" })

@@ -9,9 +9,10 @@ import (
 
 	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/record/decision"
-	"isrgrade/grader/class/record/uploaded"
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 	"isrgrade/internal/suggest"
 )
 
@@ -28,6 +29,8 @@ func lateTopics() []topic {
 			title: "work that is too late for any points, and has replaced a version with a score"},
 		{kind: "late-deduction", ask: askStaleDeduction, holds: always,
 			title: "deductions that may not suit the lateness"},
+		{kind: "late-accepted", ask: askStaleAcceptance, holds: always,
+			title: "late work that was accepted before there was a late rule"},
 		{kind: lateWork, ask: askLate,
 			title: "late work; lateness itself costs no points"},
 		{kind: "late-penalty", ask: askPenalized,
@@ -118,7 +121,7 @@ func (r StudentRecord) askForLateness(problem, advice string) []Question {
 func askLateInSheet(r StudentRecord) []Question {
 	s, shown := r.program(), r.Status.Late
 	isNews := shown.IsKnown && (!s.Late.IsKnown || shown.Contradicts(s.Late))
-	hasNewer := slices.ContainsFunc(r.Rows, func(row uploaded.Row) bool { return row.Submission.IsNewer })
+	hasNewer := r.Rows.MostChanged(r.ID).Submission.IsNewerThan(s.Late.Changes)
 	if !r.dependsOnRule() || !isNews || hasNewer {
 		return nil
 	}
@@ -134,12 +137,24 @@ func askLateInSheet(r StudentRecord) []Question {
 
 // askReplacedByLateWork offers the score of the newest earlier version that would get points.
 func askReplacedByLateWork(r StudentRecord) []Question {
-	if !r.dependsOnRule() || r.program().Steps.OfRule().Kind != assessment.TooLate {
+	s, d := r.program(), r.decision()
+	if s.PointsSet || s.Steps.OfRule().Kind != assessment.TooLate {
 		return nil
 	}
+	if d.Late != nil {
+		s.Late = late.By(*d.Late)
+	}
 	for _, version := range slices.Backward(r.earlier) {
-		if score := version.Score(r.decision().Deduct, r.terms); score > 0 {
-			problem := fmt.Sprintf("%s; the earlier version has %s points", r.program().Late, score)
+		deduct := d.Deduct
+		if d.HasLateDoubt(decision.KeyStaleDeduction) && r.terms.Rule.Periods(version.Late.Min) > 0 {
+			deduct = nil // It would take the version's lateness twice.
+		}
+		if score := version.Score(deduct, r.terms); score > 0 {
+			has := "has"
+			if !r.terms.Rule.CostsTheSame(version.Late.Min, version.Late.Max) {
+				has = "was " + version.Late.Range() + " too, and has at most"
+			}
+			problem := fmt.Sprintf("%s; the earlier version %s %s points", s.Late, has, score)
 			q := question(decision.KeyReplacedByLateWork, r.message(problem, ""))
 			q.EarlierScore = r.pointsArgument(score)
 			return []Question{q}
@@ -162,11 +177,12 @@ func askStaleDeduction(r StudentRecord) []Question {
 	if !d.HasLateDoubt(decision.KeyStaleDeduction) {
 		return nil
 	}
-	problem := d.Does + " before the work was " + r.Status.Late.String()
+	does := decision.Adjustment{Deduct: d.Deduct}.Describe()
+	problem := does + " before the work was " + r.Status.Late.String()
 	applies := r.Status.Late.IsLate()
 	if r.terms.Rule != nil {
 		step := r.program().Steps.OfRule()
-		problem = fmt.Sprintf("%s before there was a late rule, and now also %s", d.Does, step)
+		problem = fmt.Sprintf("%s before there was a late rule, and now also %s", does, step)
 		applies = step.From > step.To
 	}
 	asked := r.askIf(applies, decision.KeyStaleDeduction, problem)
@@ -177,6 +193,25 @@ func askStaleDeduction(r StudentRecord) []Question {
 		}
 	}
 	return asked
+}
+
+// askStaleAcceptance asks about late work that the instructor may have excused, if the rule now lowers its score.
+func askStaleAcceptance(r StudentRecord) []Question {
+	step := r.program().Steps.OfRule()
+	applies := r.decision().HasLateDoubt(decision.KeyStaleAcceptance) && step.From > step.To
+	problem := fmt.Sprintf("accepted before there was a late rule, and now %s", step)
+	asked := r.askIf(applies, decision.KeyStaleAcceptance, problem)
+	for i := range asked {
+		asked[i].CanExcuse = true
+	}
+	return asked
+}
+
+// isHeldByRule reports whether a student would still be held without a deduction, or without any decision.
+func (c Concern) isHeldByRule(id string) bool {
+	return slices.ContainsFunc(c.Entries, func(e AttentionEntry) bool {
+		return e.ID == id && (e.NeedsLateness || e.EarlierScore != "")
+	})
 }
 
 // lateChoices returns the commands that end the holds of this file, apart from accepting.
@@ -193,14 +228,18 @@ func (c Concern) lateChoices(out string) (all []Choice) {
 			const note = "The earlier version counts"
 			offer(e, "to count the earlier version:", false, "--points", e.EarlierScore, "--note", note)
 		}
-		switch e.NewDeduction {
-		case "0":
+		if e.CanExcuse {
+			offer(e, "to excuse the lateness:", false, "--late", "0")
+		}
+		switch {
+		case c.isHeldByRule(e.ID):
+		case e.NewDeduction == "0":
 			offer(e, "to leave it to the rule:", false, "--deduct", "0")
-		case "N":
+		case e.NewDeduction == "N":
 			offer(e, "to deduct N points instead:", true, "--undo", "--deduct", "N", "--note", "Handed in late")
 		}
 	}
-	return all
+	return lists.Unique(all)
 }
 
 // knowsLateness reports whether the platform tells the lateness of any submission.
@@ -233,7 +272,11 @@ func (class Index) lateRemarks() (remarks []string) {
 	}
 	var parts []string
 	for _, size := range slices.Sorted(maps.Keys(counts)) {
-		parts = append(parts, fmt.Sprintf("%d with a deduction of %s", counts[size], size))
+		if size == 0 {
+			parts = append(parts, fmt.Sprintf("%d without a deduction", counts[size]))
+		} else {
+			parts = append(parts, fmt.Sprintf("%d with a deduction of %s", counts[size], size))
+		}
 	}
 	if tooLate > 0 {
 		parts = append(parts, fmt.Sprintf("%d too late for any points", tooLate))

@@ -1,6 +1,7 @@
 package attention
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -55,6 +56,51 @@ func TestWhenTheLateRuleHoldsAScore(t *testing.T) {
 		}
 		if test.want != "" && got.Hold.Choices("out") == nil {
 			t.Errorf("%s: no command ends the hold", name)
+		}
+	}
+}
+
+func TestWhatAHoldOfLateWorkOffers(t *testing.T) {
+	terms := decision.Terms{
+		Total: 2000, Rule: &late.Rule{Deduct: 1000, IsPercent: true, Per: late.Day, Grace: 900, Until: 3 * late.Day},
+	}
+	hour, tooLate := late.By(late.Hour), late.By(5*late.Day)
+	accept, deduct := decision.Adjustment{Reviewed: true}, decision.Adjustment{Deduct: new(result.Points(200)), OutOf: 2000}
+	const count = " --note 'The earlier version counts'"
+	for name, test := range map[string]struct {
+		seen, now, earlier, inSheet late.Lateness // seen is the lateness at the decision, which is older than the rule
+		decided                     decision.Adjustment
+		want                        []string
+	}{
+		"an acceptance":         {seen: hour, now: hour, decided: accept, want: []string{"--late 0", "--accept"}},
+		"one within the grace":  {seen: late.By(60), now: late.By(60), decided: accept},
+		"one with a mark":       {seen: late.Marked(), now: late.Marked(), decided: accept, want: []string{"--late TIME"}},
+		"a deduction":           {seen: hour, now: hour, decided: deduct, want: []string{"--deduct 0", "--accept"}},
+		"a deduction, and more": {seen: hour, now: tooLate, earlier: hour, decided: deduct, want: []string{"--points 18" + count, "--accept"}},
+		"one for another fault": {now: tooLate, earlier: late.By(0), decided: deduct, want: []string{"--points 18" + count, "--accept"}},
+		"a deduction, in doubt": {seen: hour, now: hour, inSheet: tooLate, decided: deduct, want: []string{"--late TIME"}},
+		"--late is too late": {
+			seen: late.Marked(), now: late.Marked(), earlier: late.By(0), decided: decision.Adjustment{Late: &tooLate.Min},
+			want: []string{"--points 20" + count, "--accept"},
+		},
+	} {
+		right := result.Result{Program: "a.c", Verdict: result.Accepted, Score: result.Hundred, MaxScore: result.Hundred}
+		ada := test.decided.Apply(assessment.Assessment{Result: right, ID: "ada", Late: test.now}, terms)
+		class := Index{Summaries: []Summary{Summarize(ada)}}
+		class.Notices.Terms = terms
+		class.Notices.Earlier = map[string][]decision.Version{"ada": {{Earned: result.Hundred, Late: test.earlier}}}
+		class.Notices.Decisions = map[string]decision.Decision{"ada": {
+			Seen: decision.Facts{Files: "a", Late: test.seen}, Now: decision.Facts{Files: "a", Late: test.now, HasRule: true},
+			Deduct: test.decided.Deduct, Late: test.decided.Late,
+		}}
+		var got []string
+		for _, choice := range class.ConcludeWith(nil, nil, map[string]late.Lateness{"ada": test.inSheet})["ada"].Hold.Choices("out") {
+			if _, flags, found := strings.Cut(choice.Command, " ada "); found {
+				got = append(got, strings.ReplaceAll(flags, `"`, "'"))
+			}
+		}
+		if !slices.Equal(got, test.want) {
+			t.Errorf("%s: got %q, want %q", name, got, test.want)
 		}
 	}
 }
