@@ -56,6 +56,7 @@ func TestWhichDecisionsLatenessPutsInDoubt(t *testing.T) {
 	}
 	hour, day, onTime := late.By(late.Hour), late.By(late.Day), late.By(0)
 	deduct, excuse := deductionOf(100, 2000), Adjustment{Late: new(late.Duration(0))}
+	var none Adjustment
 	unanswered := Facts{Files: "a", Unanswered: []string{KeyLateOfOtherFiles, KeyStaleDeduction}}
 	for name, test := range map[string]struct {
 		set       Adjustment
@@ -72,7 +73,7 @@ func TestWhichDecisionsLatenessPutsInDoubt(t *testing.T) {
 		"it is older than the rule":     {deduct, facts("a", hour, false), facts("a", hour, true), KeyStaleDeduction},
 		"older, but for punctual work":  {deduct, facts("a", onTime, false), facts("b", hour, true), ""},
 		"it was made under the rule":    {deduct, facts("a", hour, true), facts("b", day, true), ""},
-		"an acceptance before the rule": {Adjustment{}, facts("a", hour, false), facts("a", hour, true), KeyStaleAcceptance},
+		"an acceptance before the rule": {none, facts("a", hour, false), facts("a", hour, true), KeyStaleAcceptance},
 		"one of punctual work":          {Adjustment{}, facts("a", onTime, false), facts("b", hour, true), ""},
 		"one under the rule":            {Adjustment{}, facts("a", hour, true), facts("a", hour, true), ""},
 		"an excuse before the rule":     {excuse, facts("a", hour, false), facts("a", hour, true), ""},
@@ -101,19 +102,20 @@ func TestAnExtensionListsADeductionThatIsOlderThanTheRule(t *testing.T) {
 
 func TestWhichWorkBecomesAnEarlierVersion(t *testing.T) {
 	hour, day := late.By(late.Hour), late.By(late.Day)
+	replaced := []Version{{Earned: 9000, Late: hour}}
 	for name, test := range map[string]struct {
 		now     Facts
 		decided *late.Duration
 		want    []Version
 	}{
-		"other files":           {Facts{Files: "b", Upload: "1", Late: hour}, nil, []Version{{Earned: 9000, Late: hour}}},
-		"the same files, later": {Facts{Files: "a", Upload: "2", Late: day}, nil, []Version{{Earned: 9000, Late: hour}}},
+		"other files":           {Facts{Files: "b", Upload: "1", Late: hour}, nil, replaced},
+		"the same files, later": {Facts{Files: "a", Upload: "2", Late: day}, nil, replaced},
 		"an earlier due date":   {Facts{Files: "a", Upload: "1", Late: day}, nil, nil},
 		"it was excused":        {Facts{Files: "b"}, new(late.Duration(0)), []Version{{Earned: 9000, Late: late.By(0)}}},
 	} {
 		last := Facts{Files: "a", Score: "90", Upload: "1", Late: hour}
-		s := Store{Shown: map[string]Facts{"ada": last}}
-		s.Commands = map[string]Record{"ada": {Adjustment: Adjustment{Late: test.decided}, Facts: last}}
+		commands := map[string]Record{"ada": {Adjustment: Adjustment{Late: test.decided}, Facts: last}}
+		s := Store{Shown: map[string]Facts{"ada": last}, Commands: commands}
 		if got := s.replaced("ada", test.now, time.Time{}); !slices.Equal(got, test.want) {
 			t.Errorf("%s: got %v, want %v", name, got, test.want)
 		}

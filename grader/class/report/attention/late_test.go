@@ -65,22 +65,33 @@ func TestWhatAHoldOfLateWorkOffers(t *testing.T) {
 		Total: 2000, Rule: &late.Rule{Deduct: 1000, IsPercent: true, Per: late.Day, Grace: 900, Until: 3 * late.Day},
 	}
 	hour, tooLate := late.By(late.Hour), late.By(5*late.Day)
-	accept, deduct := decision.Adjustment{Reviewed: true}, decision.Adjustment{Deduct: new(result.Points(200)), OutOf: 2000}
+	mark := late.Marked()
+	accept := decision.Adjustment{Reviewed: true}
+	deduct := decision.Adjustment{Deduct: new(result.Points(200)), OutOf: 2000}
 	const count = " --note 'The earlier version counts'"
 	for name, test := range map[string]struct {
 		seen, now, earlier, inSheet late.Lateness // seen is the lateness at the decision, which is older than the rule
 		decided                     decision.Adjustment
 		want                        []string
 	}{
-		"an acceptance":         {seen: hour, now: hour, decided: accept, want: []string{"--late 0", "--accept"}},
-		"one within the grace":  {seen: late.By(60), now: late.By(60), decided: accept},
-		"one with a mark":       {seen: late.Marked(), now: late.Marked(), decided: accept, want: []string{"--late TIME"}},
-		"a deduction":           {seen: hour, now: hour, decided: deduct, want: []string{"--deduct 0", "--accept"}},
-		"a deduction, and more": {seen: hour, now: tooLate, earlier: hour, decided: deduct, want: []string{"--points 18" + count, "--accept"}},
-		"one for another fault": {now: tooLate, earlier: late.By(0), decided: deduct, want: []string{"--points 18" + count, "--accept"}},
-		"a deduction, in doubt": {seen: hour, now: hour, inSheet: tooLate, decided: deduct, want: []string{"--late TIME"}},
+		"an acceptance":        {seen: hour, now: hour, decided: accept, want: []string{"--late 0", "--accept"}},
+		"one within the grace": {seen: late.By(60), now: late.By(60), decided: accept},
+		"one with a mark":      {seen: mark, now: mark, decided: accept, want: []string{"--late TIME"}},
+		"a deduction":          {seen: hour, now: hour, decided: deduct, want: []string{"--deduct 0", "--accept"}},
+		"a deduction, and more": {
+			seen: hour, now: tooLate, earlier: hour, decided: deduct,
+			want: []string{"--points 18" + count, "--accept"},
+		},
+		"one for another fault": {
+			now: tooLate, earlier: late.By(0), decided: deduct,
+			want: []string{"--points 18" + count, "--accept"},
+		},
+		"a deduction, in doubt": {
+			seen: hour, now: hour, inSheet: tooLate, decided: deduct,
+			want: []string{"--late TIME"},
+		},
 		"--late is too late": {
-			seen: late.Marked(), now: late.Marked(), earlier: late.By(0), decided: decision.Adjustment{Late: &tooLate.Min},
+			seen: mark, now: mark, earlier: late.By(0), decided: decision.Adjustment{Late: &tooLate.Min},
 			want: []string{"--points 20" + count, "--accept"},
 		},
 	} {
@@ -90,11 +101,13 @@ func TestWhatAHoldOfLateWorkOffers(t *testing.T) {
 		class.Notices.Terms = terms
 		class.Notices.Earlier = map[string][]decision.Version{"ada": {{Earned: result.Hundred, Late: test.earlier}}}
 		class.Notices.Decisions = map[string]decision.Decision{"ada": {
-			Seen: decision.Facts{Files: "a", Late: test.seen}, Now: decision.Facts{Files: "a", Late: test.now, HasRule: true},
+			Seen:   decision.Facts{Files: "a", Late: test.seen},
+			Now:    decision.Facts{Files: "a", Late: test.now, HasRule: true},
 			Deduct: test.decided.Deduct, Late: test.decided.Late,
 		}}
 		var got []string
-		for _, choice := range class.ConcludeWith(nil, nil, map[string]late.Lateness{"ada": test.inSheet})["ada"].Hold.Choices("out") {
+		hold := class.ConcludeWith(nil, nil, map[string]late.Lateness{"ada": test.inSheet})["ada"].Hold
+		for _, choice := range hold.Choices("out") {
 			if _, flags, found := strings.Cut(choice.Command, " ada "); found {
 				got = append(got, strings.ReplaceAll(flags, `"`, "'"))
 			}
