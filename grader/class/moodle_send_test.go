@@ -331,3 +331,21 @@ func TestVerifyAdvisesNoSendForAGroupThatCannotBeWritten(t *testing.T) {
 		t.Errorf("the line about Ada is %+v", ada)
 	}
 }
+
+func TestAGradeThatMoodleHidesOfAGroupsNewMemberIsLeft(t *testing.T) {
+	for name, settings := range map[string]fakemoodle.Settings{
+		"a workflow": {Teams: true, Workflow: true}, "blind marking": {Teams: true, Blind: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c, _, _ := newGradedClass(t, settings)
+			cy := c.site.Enroll(fakemoodle.Student{First: "Cy", Group: "Red"})
+			c.site.TypeGrade(cy, "9")
+			c.mustBatch()
+			_, verified, err := c.trySend(t.Context(), gradeplan.Choices{})
+			if err != nil || len(verified.Differences) != 1 || verified.Plan.Items[2].Obstacle != gradeplan.UnseenGrade {
+				t.Errorf("the differences are %+v, and the error is %v", verified.Differences, err)
+			}
+			c.want(cy, "9/ 0 []")
+		})
+	}
+}

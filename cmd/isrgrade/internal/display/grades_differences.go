@@ -73,7 +73,7 @@ func (l differenceList) valuesOf(d planreport.Difference) string {
 		place = "the sheet"
 	}
 	const text = "%s: %s has %s, and the results %s"
-	return fmt.Sprintf(text, d.Student, place, cmp.Or(d.Grade, d.Earlier, "nothing"), cmp.Or(d.Score, "no score"))
+	return fmt.Sprintf(text, d.Student, place, cmp.Or(d.Grade, d.InPlace, "nothing"), cmp.Or(d.Score, "no score"))
 }
 
 // writeDifferences lists the students whose grade is not the final score. Two groups come last, each with the commands

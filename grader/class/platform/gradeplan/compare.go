@@ -142,7 +142,8 @@ func (p *planner) advise(it *Item) {
 	switch {
 	case rule.remedy == replaceIt && canReplace:
 		d.IsConflict, d.CanReplace = true, true
-	case it.Obstacle == EmptyAttemptIsLate, it.Obstacle == LostOnReopening: // The reason says what to do.
+	case it.Obstacle == EmptyAttemptIsLate, it.Obstacle == LostOnReopening, it.Obstacle == UnseenGrade:
+		// The reason says what to do.
 	case rule.remedy == writeIt && it.Obstacle == None:
 		d.CanWrite = true
 	default:

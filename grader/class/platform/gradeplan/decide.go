@@ -97,6 +97,8 @@ func (p *planner) whyRefused(it *Item, grade result.Points) Reason {
 		return EmptyAttemptIsLate
 	case it.Status.LosesGradeOnReopening && p.Features.Attempts.Opens(it.Status.Attempt, grade):
 		return LostOnReopening
+	case it.Status.MayHideGrade && it.Grade.Points == nil:
+		return UnseenGrade
 	}
 	return None
 }

@@ -23,6 +23,7 @@ const (
 	AboveMaximum
 	EmptyAttemptIsLate // see [Status.PenalizesEmptyAttempt]
 	LostOnReopening    // see [Status.LosesGradeOnReopening]
+	UnseenGrade        // see [Status.MayHideGrade]
 	IntoEmptyAttempt   // only [Choices.Replace] writes there
 	Kept               // see [Choices.Keep]
 

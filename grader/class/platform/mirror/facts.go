@@ -41,6 +41,7 @@ func StatusOf(a moodle.Assignment, s moodle.Participant, due *time.Time, now tim
 	if a.TeamSubmission {
 		status.Group = strconv.FormatInt(s.GroupID, 10)
 	}
+	status.MayHideGrade = s.MayHideGrade(a)
 	status.Due.HasExtension = !s.Extension.IsZero()
 	return status
 }

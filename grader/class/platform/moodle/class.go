@@ -57,6 +57,18 @@ func (s Participant) HasSubmitted() Flag {
 	return s.Submitted
 }
 
+// IsUnreleased reports whether a marking workflow keeps the student's grade and feedback back.
+func (s Participant) IsUnreleased(a Assignment) bool {
+	return a.MarkingWorkflow && s.WorkflowState != "released"
+}
+
+// MayHideGrade reports whether Moodle would leave out a grade of the student. While it keeps grades back, it lists only
+// those of a group's members who have a submission record of their own. One who has joined the group later has none.
+func (s Participant) MayHideGrade(a Assignment) bool {
+	isKeptBack := a.IsBlind() || s.IsUnreleased(a)
+	return a.TeamSubmission && isKeptBack && (!s.Work.HasWork() || s.Status.LacksOwnRecord)
+}
+
 // With returns the student with the attempts and the extension of a newer status.
 func (s Participant) With(status SubmissionStatus) Participant {
 	s.Newest = status.Newest.Submission

@@ -30,6 +30,8 @@ type SubmissionStatus struct {
 	Previous      []Attempt
 	Extension     time.Time // zero for none
 	GradingStatus string    // "graded", "notgraded", or the state of the marking workflow
+	// LacksOwnRecord is set if only the student's group has a record of the newest attempt.
+	LacksOwnRecord bool
 }
 
 // Work returns the newest attempt that has work, or the zero value. A reopened attempt is empty.
@@ -78,7 +80,11 @@ func (c *Client) statusCall(a Assignment, user int64, into *Readings) bundledCal
 		if a.TeamSubmission {
 			newest.Submission = last.TeamSubmission
 		}
-		into.Statuses[user] = SubmissionStatus{newest, reply.PreviousAttempts, last.ExtensionDueDate, last.GradingStatus}
+		into.Statuses[user] = SubmissionStatus{
+			Newest: newest, Previous: reply.PreviousAttempts,
+			Extension: last.ExtensionDueDate, GradingStatus: last.GradingStatus,
+			LacksOwnRecord: last.Submission.UserID == 0 || last.Submission.Attempt != newest.Submission.Attempt,
+		}
 		return nil
 	}
 	return c.about(user, "mod_assign_get_submission_status", args{"assignid": a.ID}, into.Refusals, use)

@@ -70,9 +70,6 @@ func (s *student) statusOf(a moodle.Assignment) gradeplan.Status {
 	isInTime := s.isDueKnown && (s.due.IsZero() || !s.Newest.TimeModified.After(s.due))
 	status.PenalizesEmptyAttempt = a.GradePenalty != moodle.No && !isInTime
 	// A release passes on only the newest attempt's grade. Under "untilpass", no attempt opens before the release.
-	status.LosesGradeOnReopening = s.isUnreleased(a) && a.AttemptReopenMethod == "automatic"
-	if a.TeamSubmission {
-		status.MayHideGrade = !s.Work.HasWork() && (a.IsBlind() || s.isUnreleased(a))
-	}
+	status.LosesGradeOnReopening = s.IsUnreleased(a) && a.AttemptReopenMethod == "automatic"
 	return status
 }

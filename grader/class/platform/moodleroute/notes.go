@@ -90,11 +90,11 @@ func (b *Book) arrivalOf(s *student, it gradeplan.Item) (kind NoteKind, isNoted 
 	switch {
 	case it.IsLocked:
 		return LockedAtScore, true
-	case s.isUnreleased(b.Live.Assignment) && attempt < s.Newest.Attempt: // Revealing passes on every attempt.
+	case s.IsUnreleased(b.Live.Assignment) && attempt < s.Newest.Attempt: // Revealing passes on every attempt.
 		return Stranded, true
 	case b.Live.IsBlind():
 		return Unrevealed, true
-	case s.isUnreleased(b.Live.Assignment):
+	case s.IsUnreleased(b.Live.Assignment):
 		return Unreleased, true
 	case !s.item.Grade.IsShown:
 		return GradebookUnseen, true

@@ -134,7 +134,7 @@ func (b *Book) mayLoseFile(s *student, attempt int) bool {
 // listsFiles reports whether Moodle lists the feedback files of an attempt. It lists none before a marking workflow has
 // released them.
 func (b *Book) listsFiles(s *student, attempt int) bool {
-	return !s.isUnreleased(b.Live.Assignment) || attempt < s.Newest.Attempt
+	return !s.IsUnreleased(b.Live.Assignment) || attempt < s.Newest.Attempt
 }
 
 // mayHaveUnseenFiles reports whether a colleague may have added a feedback file that Moodle does not list.

@@ -42,11 +42,6 @@ func (s *student) isLocked() bool {
 	return s.item.IsLocked == moodle.Yes || s.item.IsItemLocked == moodle.Yes || s.item.IsOverridden == moodle.Yes
 }
 
-// isUnreleased reports whether a marking workflow keeps the student's grade and feedback back.
-func (s *student) isUnreleased(a moodle.Assignment) bool {
-	return a.MarkingWorkflow && s.WorkflowState != "released"
-}
-
 // mayBeFrozen reports whether a marking workflow is past the point at which Moodle 5.3 takes a correction.
 func (s *student) mayBeFrozen(a moodle.Assignment) bool {
 	return a.MarkingWorkflow && (s.WorkflowState == "released" || s.WorkflowState == "readyforrelease")
@@ -58,7 +53,7 @@ func (s *student) gradedAttempt(a moodle.Assignment) (attempt int, grade *result
 	if grade = pointsOf(s.record.Points()); grade != nil || s.Newest.HasWork() {
 		return s.Newest.Attempt, grade
 	}
-	if s.item.Grade.IsEmpty() && !a.IsBlind() && !s.isUnreleased(a) {
+	if s.item.Grade.IsEmpty() && !a.IsBlind() && !s.IsUnreleased(a) {
 		return s.Newest.Attempt, nil
 	}
 	attempt = s.Work.Attempt

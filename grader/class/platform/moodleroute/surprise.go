@@ -145,7 +145,7 @@ func (b *Book) isPlannedInGradebook(old, now *student, w Write) bool {
 		return true
 	}
 	final, grade := now.inGradebook(), pointsOf(now.gradeOf(w.attempt).Points())
-	if b.Live.IsBlind() || now.isUnreleased(b.Live.Assignment) {
+	if b.Live.IsBlind() || now.IsUnreleased(b.Live.Assignment) {
 		return final == nil || reflect.DeepEqual(final, old.inGradebook())
 	}
 	return final != nil && grade != nil && (*final == *grade || *final < *grade && b.mayPenalize(old, w.attempt))

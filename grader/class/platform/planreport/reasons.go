@@ -41,7 +41,7 @@ func (t Terms) explain(reason gradeplan.Reason, it gradeplan.Item, shown string)
 	case gradeplan.HasText:
 		return t.hasGrade(shown)
 	case gradeplan.OnScale, gradeplan.Locked, gradeplan.AboveMaximum, gradeplan.EmptyAttemptIsLate,
-		gradeplan.LostOnReopening:
+		gradeplan.LostOnReopening, gradeplan.UnseenGrade:
 		return t.whyRefused(reason, it.Scores[0], it)
 	case gradeplan.IntoEmptyAttempt:
 		return whyNotIntoEmptyAttempt(it)
@@ -100,6 +100,9 @@ func (t Terms) whyRefused(reason gradeplan.Reason, grade result.Points, it grade
 	case gradeplan.LostOnReopening:
 		return "the grade would open the next attempt before its release, and never reach the gradebook; " +
 			`set "Grant attempts" to "Manually" in the assignment, and send again`
+	case gradeplan.UnseenGrade:
+		return "Moodle would not show a colleague's grade for this member of a group; grade the student in Moodle, " +
+			"or send again once the grades are released and the identities revealed"
 	case gradeplan.OnScale:
 		because = "the assignment is graded on a scale"
 	case gradeplan.Locked:

@@ -32,7 +32,7 @@ func record(plan gradeplan.Plan, terms Terms) decision.Sheet {
 		// The class's reports already list what holds a student, and a failure of the grader.
 		switch it.Obstacle {
 		case gradeplan.HasText, gradeplan.OnScale, gradeplan.Locked, gradeplan.AboveMaximum,
-			gradeplan.EmptyAttemptIsLate, gradeplan.LostOnReopening:
+			gradeplan.EmptyAttemptIsLate, gradeplan.LostOnReopening, gradeplan.UnseenGrade:
 			sheet.Entries = append(sheet.Entries, terms.unwrittenEntry(it, terms.Grades[at]))
 		}
 		sheet.Entries = append(sheet.Entries, it.OtherWork...)

@@ -59,7 +59,7 @@ type Report struct {
 type Difference struct {
 	Student      string // the name and the id
 	Grade, Score string // "" for none
-	Earlier      string // see [EarlierGrade]
+	InPlace      string // what to say in place of an empty Grade, if "nothing" would be false
 	Why          string
 	Before       string // the grade before it was changed on the platform, or ""
 
@@ -140,7 +140,10 @@ func (t Terms) unmatched(author gradeplan.Author) Difference {
 func (t Terms) difference(it gradeplan.Item, shown string) Difference {
 	d := Difference{
 		Student: Label(it), Grade: shown, Score: t.numbers(it.Scores), Why: t.whyDifferent(it, shown),
-		ID: it.ID(), Key: it.Key(), IsLocked: it.IsLocked, Remedies: it.Difference.Remedies, Earlier: EarlierGrade(it),
+		ID: it.ID(), Key: it.Key(), IsLocked: it.IsLocked, Remedies: it.Difference.Remedies, InPlace: EarlierGrade(it),
+	}
+	if d.InPlace == "" && it.Status.MayHideGrade {
+		d.InPlace = "no visible grade"
 	}
 	if it.Write != nil {
 		d.Grade = t.Number(*it.Write)
