@@ -48,6 +48,9 @@ func (s *student) forPlan(a moodle.Assignment) gradeplan.Recipient {
 	version := s.Work.Version()
 	status := s.statusOf(a)
 	status.HasChangedWork = version != s.person.Graded && (s.person.Graded != "" || len(s.Work.Files()) > 0)
+	if s.isDueKnown && s.Work.HasWork() && !status.HasChangedWork { // Newer work says nothing about the graded one.
+		status.Late = late.Between(s.due, s.Work.TimeModified)
+	}
 	if grade.Points == nil && s.Newest.Attempt > 0 {
 		status.EarlierGrade = s.inGradebook()
 	}
@@ -63,9 +66,6 @@ func (s *student) statusOf(a moodle.Assignment) gradeplan.Status {
 		due = &s.due
 	}
 	status := mirror.StatusOf(a, s.Participant, due, time.Now())
-	if s.isDueKnown && s.Work.HasWork() {
-		status.Late = late.Between(s.due, s.Work.TimeModified)
-	}
 	// Moodle's penalty takes the time at which an attempt was reopened for that of its work.
 	isInTime := s.isDueKnown && (s.due.IsZero() || !s.Newest.TimeModified.After(s.due))
 	status.PenalizesEmptyAttempt = a.GradePenalty != moodle.No && !isInTime

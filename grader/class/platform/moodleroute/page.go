@@ -178,9 +178,8 @@ func (b *Book) RecognizePages(ctx context.Context) error {
 			}
 			content, err := b.Client.Download(ctx, file)
 			if err == nil && b.IsUnedited(content) && pages.SaysTheSame(content, page.HTML) {
-				err = b.Log.update([]*student{s}, func(_ int, receipt *Receipt) {
-					receipt.Page, receipt.PageName, receipt.PageTime = page.Digest, file.Name, file.TimeModified
-				})
+				// Without the file's name and time in the log, the next version of the page is compared too.
+				err = b.Log.update([]*student{s}, func(_ int, receipt *Receipt) { receipt.Page = page.Digest })
 			}
 			if err != nil && !isAboutFile(err) {
 				return err
