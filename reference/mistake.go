@@ -129,6 +129,7 @@ type Neighbor struct {
 	Forced string
 	// Trace shows it in one reply. The missing rule has no effect on the trace.
 	Trace string
-	// Advice continues a sentence such as "Line 12 seems to test for".
+	// Advice continues a sentence such as "Line 12 seems to test for". The code may be there and have no effect, so
+	// the sentence must not say that it is missing.
 	Advice string
 }

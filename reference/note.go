@@ -13,6 +13,8 @@ type Note struct {
 	Topic Topic
 	// Broker is the id of the one broker that the note is about, or "".
 	Broker string
+	// Request is the id of the request whose answer the note decides, or "".
+	Request string
 }
 
 // A Topic is the rule that a note explains. A short report uses it to leave out the notes on other values than the

@@ -195,3 +195,27 @@ func TestAReportUsesNoNameThatItDoesNotShow(t *testing.T) {
 		}
 	})
 }
+
+func TestTheFixOfARemovalShowsWhatIsLeftOfTheLine(t *testing.T) {
+	r := withLocations()
+	removal := &r.Locations[0]
+	removal.Change, removal.Source, removal.Fix = result.ChangeRemove, "{ in[i] = 0; break; }", "{ in[i] = 0; }"
+	wantParts(t, textOf(t, r, report.TextOptions{}), "With the change:\n            2 | { in[i] = 0; }\n")
+	wantParts(t, render(t, func(w *strings.Builder) error { return report.WriteLines(w, r) }), removal.Fix)
+}
+
+func TestOnlyAConfirmedLineReplacesTheCommandForTheState(t *testing.T) {
+	var options report.TextOptions
+	options.SaveInput = func(string) string { return "1.txt" }
+	const command = "--state 1.txt"
+	wantParts(t, textOf(t, flaky(), options), command)
+	for evidence, want := range map[string]bool{
+		result.EvidenceEdit: false, result.EvidenceNeighbor: true, result.EvidencePartial: true,
+	} {
+		r := wrongAnswer()
+		r.Locations = []result.Location{{File: "leader.go", Line: 2, Evidence: evidence, Fault: "shrink-at-limit"}}
+		if text := textOf(t, r, options); strings.Contains(text, command) != want {
+			t.Errorf("%s: want the command: %t, got:\n%s", evidence, want, text)
+		}
+	}
+}

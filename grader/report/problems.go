@@ -37,7 +37,7 @@ func locationFindings(r result.Result) []finding {
 			owner = list[at]
 		}
 		message := wording.LocationText(r, location, owner.ExampleName()) + "."
-		if location.Fix != "" && location.Change != result.ChangeRemove {
+		if location.Fix != "" {
 			message += " With the change: " + wording.Clip(textfmt.Visible(strings.TrimSpace(location.Fix)), wording.MaxExcerpt)
 		}
 		all = append(all, finding{locationPosition(r, location), locationRulePrefix + location.Evidence, message, strconv.Itoa(i)})

@@ -1,6 +1,7 @@
 package produce
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -41,6 +42,9 @@ type explainer struct {
 func (x *explainer) add(format string, args ...any) {
 	x.lines = append(x.lines, reference.Notef(format, args...))
 }
+
+// decides records that the last note decides the answer to a request.
+func (x *explainer) decides(id int64) { x.lines[len(x.lines)-1].Request = fmt.Sprint(id) }
 
 // explainISR explains the command's effect on the log, the ISR and the HW.
 func explainISR(c *Config, s *State, command Command) []reference.Note {
@@ -99,6 +103,7 @@ func (x *explainer) explainTimeouts() {
 			x.add("CONSUME %d stops waiting at t=%d and gets %s (offset %d, HW %d)",
 				id, line.Time, textfmt.Plural(line.Values[fieldRecords], "record", "records"), line.Values[fieldOffset], hw)
 		}
+		x.decides(id)
 	}
 }
 
@@ -150,6 +155,7 @@ func (x *explainer) explainMin(consumer Consumer, otherwise reference.Note) {
 	}
 	x.add("CONSUME %d sees %s (offset %d, HW %d) %s min %d: %s",
 		consumer.ID, textfmt.Plural(available, "record", "records"), consumer.Offset, x.state.HW, relation, consumer.Min, effect)
+	x.decides(consumer.ID)
 }
 
 // explainWaitingConsumers explains why each waiting consumer is answered or keeps waiting. It adds
@@ -179,6 +185,7 @@ func (x *explainer) explainWaitingProducers() {
 		default:
 			x.add("PRODUCE %d needs HW %d, the HW is %d, %d in sync >= MIN_ISR %d: it gets NONE", p.ID, p.Need, hw, size, minISR)
 		}
+		x.decides(p.ID)
 	}
 }
 

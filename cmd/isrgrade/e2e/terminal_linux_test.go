@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"strings"
@@ -26,6 +27,20 @@ func openTerminal(t *testing.T) *os.File {
 	}
 	t.Cleanup(func() { _ = terminal.Close() })
 	return terminal
+}
+
+// openScreen returns the side of a terminal to which a program writes.
+func openScreen(t *testing.T, terminal *os.File) *os.File {
+	t.Helper()
+	number, err := unix.IoctlGetInt(int(terminal.Fd()), unix.TIOCGPTN)
+	if err := errors.Join(err, unix.IoctlSetPointerInt(int(terminal.Fd()), unix.TIOCSPTLCK, 0)); err != nil {
+		t.Fatal(err)
+	}
+	screen, err := os.OpenFile(fmt.Sprint("/dev/pts/", number), os.O_WRONLY|unix.O_NOCTTY, 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return screen
 }
 
 func TestADumbTerminalGetsNoProgressLine(t *testing.T) {
@@ -54,14 +69,10 @@ func TestIntegrationATerminalShowsTheReportWhileTheSearchIsBlocked(t *testing.T)
 	compiler, _ := exec.LookPath("gcc")
 	dir, terminal := t.TempDir(), openTerminal(t)
 	script := fmt.Sprintf("#!/bin/sh\ncase \"$*\" in *.c*) mkdir %s/built 2>/dev/null || exec sleep 600;; esac\nexec %s \"$@\"\n", dir, compiler)
-	number, err := unix.IoctlGetInt(int(terminal.Fd()), unix.TIOCGPTN)
-	if err := errors.Join(err, unix.IoctlSetPointerInt(int(terminal.Fd()), unix.TIOCSPTLCK, 0), os.WriteFile(dir+"/cc", []byte(script), 0o755)); err != nil {
+	if err := os.WriteFile(dir+"/cc", []byte(script), 0o755); err != nil {
 		t.Fatal(err)
 	}
-	screen, err := os.OpenFile(fmt.Sprint("/dev/pts/", number), os.O_WRONLY|unix.O_NOCTTY, 0)
-	if err != nil {
-		t.Fatal(err)
-	}
+	screen := openScreen(t, terminal)
 	check := exec.CommandContext(t.Context(), binary, "check", "--confine", "none", root+"/submissions/isr/wrong_answer/shrink-at-limit.c")
 	check.Stdout, check.Env = screen, append(os.Environ(), "PATH="+dir+":"+os.Getenv("PATH"), "ISRGRADE_LOCATE_TIME=10m", "XDG_CACHE_HOME="+dir)
 	if err := errors.Join(check.Start(), screen.Close()); err != nil {
@@ -80,4 +91,20 @@ func TestIntegrationATerminalShowsTheReportWhileTheSearchIsBlocked(t *testing.T)
 	if status := check.ProcessState.ExitCode(); status != exit.Failed || strings.Contains(after, "Summary") {
 		t.Errorf("got the status %d, and after the interrupt:%s", status, after)
 	}
+}
+
+func TestDoctorSaysOnATerminalWhatItWaitsFor(t *testing.T) {
+	t.Parallel()
+	terminal := openTerminal(t)
+	screen := openScreen(t, terminal)
+	doctor := exec.CommandContext(t.Context(), binary, "doctor")
+	doctor.Stderr, doctor.Env = screen, append(os.Environ(), "TERM=xterm", "PATH="+t.TempDir())
+	if err := errors.Join(doctor.Start(), screen.Close()); err != nil {
+		t.Fatal(err)
+	}
+	shown, _ := io.ReadAll(terminal) // a terminal ends with an error
+	if err := doctor.Wait(); err != nil || !strings.HasSuffix(string(shown), "\r\x1b[K") {
+		t.Errorf("got %v and %q, want an erased line", err, shown)
+	}
+	checkContains(t, string(shown), "looking for languages", "trying the sandboxes", "trying Python")
 }

@@ -18,6 +18,7 @@ type wrongValue struct {
 	// topic is that of the notes that decide it. [reference.ShrinkTopic] stands for any list of brokers.
 	topic   reference.Topic
 	brokers []string // the ids of the brokers that it is about; nil for all
+	request string   // the id of the request that its line answers, or ""
 }
 
 // A stepNote is a note with what its command changes.
@@ -34,7 +35,8 @@ func leadingNotes(trace *cases.Trace, d *result.Difference) (notes []result.Note
 		return nil
 	}
 	wrong := wrongValueOf(trace.Model, *d)
-	all := slices.DeleteFunc(notesUpTo(trace, d.Step), func(note stepNote) bool { return !wrong.followsFrom(note) })
+	all := wrong.untilAnswer(notesUpTo(trace, d.Step))
+	all = slices.DeleteFunc(all, func(note stepNote) bool { return !wrong.followsFrom(note) })
 	lastChange := 0
 	for _, note := range all {
 		if note.isImportant {
@@ -87,6 +89,8 @@ func wrongValueOf(model *reference.Model, d result.Difference) wrongValue {
 		case value.Arg == nil:
 		case value.Arg.Kind == reference.Broker && value.Name == model.Grammar.Replies[right.Shape].Name:
 			wrong.brokers = []string{value.Text} // the whole line is about this broker
+		case value.Arg.Kind == reference.ID:
+			wrong.request = value.Text
 		case value.Arg.Kind == reference.Brokers && d.Kind != result.DifferenceValue:
 			wrong.topic = reference.ShrinkTopic
 		case value.Name != d.Field:
@@ -121,6 +125,16 @@ func firstReply(model *reference.Model, lines []string) reference.Fitted {
 func inOnlyOne(a, b []string) []string {
 	isInBoth := func(id string) bool { return slices.Contains(a, id) && slices.Contains(b, id) }
 	return slices.DeleteFunc(slices.Concat(a, b), isInBoth)
+}
+
+// untilAnswer drops the notes on what the last command does after it has decided the answer with the wrong value.
+func (w wrongValue) untilAnswer(notes []stepNote) []stepNote {
+	for i, note := range slices.Backward(notes) {
+		if note.step == w.step && w.request != "" && note.Request == w.request {
+			return notes[:i+1]
+		}
+	}
+	return notes
 }
 
 // followsFrom reports whether the step of a note may lead to the value.

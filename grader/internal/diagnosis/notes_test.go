@@ -2,10 +2,12 @@ package diagnosis
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"isrgrade/cases"
 	"isrgrade/cases/isr"
+	"isrgrade/cases/produce"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 )
@@ -36,6 +38,29 @@ func TestOnlyTheNotesThatLeadToTheWrongValueAreKept(t *testing.T) {
 		run.Judge([]byte("t=300 "+printed+"\n"), false /* strict */)
 		if got := leadingNotes(trace, run.Difference()); !slices.Equal(got, want) {
 			t.Errorf("%s: got %v, want %v", printed, got, want)
+		}
+	}
+}
+
+func TestTheLastNoteOnAWrongAnswerIsAboutItsRequest(t *testing.T) {
+	const start = "LAG_MAX 250\nMIN_ISR 1\nREPLICAS 5 6\nt=0 PRODUCE 1 acks all records 1 timeout 200\n"
+	track := produce.Track()
+	for _, test := range []struct{ commands, printed, want string }{
+		{"t=200 STATUS", "t=200 PRODUCE=1 ERROR=REQUEST_TIMED_OUT OFFSET=1", "PRODUCE 1 times out at t=200"},
+		{"t=200 CONSUME 2 offset 0 min 1 wait 9", "t=200 PRODUCE=1 ERROR=NONE OFFSET=0", "PRODUCE 1 times out"},
+		{"t=1 PRODUCE 2 acks all records 1 timeout 200\nt=2 FETCH 6 offset 1",
+			"t=2 PRODUCE=1 ERROR=NONE OFFSET=1", "PRODUCE 1 needs HW 1"},
+		{"t=1 CONSUME 2 offset 0 min 1 wait 9\nt=10 STATUS", "t=10 LEO=1 HW=0 ISR=5,6 WRITES=OK", "CONSUME 2 stops"},
+	} {
+		trace, err := track.Parse("a", []byte(start+test.commands+"\n"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		run := trial.Run{Case: trial.NewCase(cases.Case{Trace: trace})}
+		run.Judge([]byte(test.printed+"\n"), false /* strict */)
+		notes := leadingNotes(trace, run.Difference())
+		if last := notes[len(notes)-1]; !last.IsReason || !strings.HasPrefix(last.Text, test.want) {
+			t.Errorf("%s: got %v, want %q last", test.printed, notes, test.want)
 		}
 	}
 }

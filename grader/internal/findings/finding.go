@@ -144,7 +144,7 @@ func (f Finding) IsUnfinishedStage() bool {
 // HasWrongState reports whether the finding has a visible example on which a variable of the program goes wrong.
 func (f Finding) HasWrongState() bool {
 	isVisible := f.Example != nil && (f.Example.Case == nil || !f.Example.Case.Hidden)
-	return isVisible && f.Is(NextStage, Mistake, Behavior, Rule, Analysis, Unexplained)
+	return isVisible && f.Is(Flaky, NextStage, Mistake, Behavior, Rule, Analysis, Unexplained)
 }
 
 // Alarm reports whether a format should highlight the finding.

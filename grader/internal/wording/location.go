@@ -50,7 +50,7 @@ func LocationNotes(r result.Result, location result.Location, example string) []
 	if location.Source == "" {
 		return []LocationNote{{Text: text}}
 	}
-	if location.Fix == "" || location.Change == result.ChangeRemove {
+	if location.Fix == "" {
 		return []LocationNote{{Text: text, Excerpt: excerpt(location.Line, strings.TrimLeft(location.Source, " \t␉"))}}
 	}
 	source, fix := withoutCommonIndent(location.Source, location.Fix)

@@ -49,7 +49,7 @@ func noSecondBranch() Mistake {
 				"t=0 FETCH 6 offset 0\nt=150 FETCH 7 offset 0\nt=160 APPEND 4\n" +
 				"t=170 FETCH 7 offset 0\nt=300 FETCH 6 offset 0\n" +
 				"t=400 STATUS\nt=600 STATUS\nt=900 STATUS\n",
-			Advice: "the first branch of the caught-up rule; the second branch belongs after it",
+			Advice: "the first branch of the caught-up rule; check the second branch, or add it if it is missing",
 		},
 		Replaces: "CaughtUp",
 		Apply: func(r *isr.Rules) {

@@ -34,15 +34,24 @@ func New(c *console.Console) *cli.Command {
 
 func run(c *console.Console, ctx *cli.Context) error {
 	defer c.DelayExit()() // Ctrl-C waits for this function to return
+	var progress *display.ProgressLine
+	if !display.IsPipe(c.Stdout) { // the reader of a pipe could write into the line
+		progress = display.NewProgressLine(c.Stderr, 0)
+	}
+	defer progress.Finish()
+	progress.Set("looking for languages")
 	tools := toolchain.NewTools(os.Getenv("PATH"))
 	// The empty name means that there is no cache file, so every tool is asked for its version again.
 	languages, err := tools.Survey(ctx.Context, toolchain.OpenVersionCache(""))
 	if err != nil {
 		return fmt.Errorf("look for languages: %w", err)
 	}
+	progress.Set("trying the sandboxes")
+	levels := runner.Survey(ctx.Context, runner.Options{})
+	progress.Finish()
 	out := bufio.NewWriter(c.Stdout)
 	fmt.Fprintf(out, "isrgrade %s, %s/%s\n", console.Version, runtime.GOOS, runtime.GOARCH)
-	display.Confinement(out, runner.Survey(ctx.Context, runner.Options{}))
+	display.Confinement(out, levels)
 	fmt.Fprintf(out, "\n%s\n", color.New(color.Bold).Sprint("Languages"))
 	// The languages are tried in parallel, and shown in their order.
 	var trials sync.WaitGroup
@@ -56,11 +65,13 @@ func run(c *console.Console, ctx *cli.Context) error {
 			<-slots
 		})
 	}
-	for _, next := range tried {
+	for i, next := range tried {
 		if err := console.Flush(out); err != nil { // show the output so far, since the next build takes seconds
 			return err
 		}
+		progress.Set("trying " + languages[i].Language)
 		finding := <-next
+		progress.Finish()
 		if err := ctx.Context.Err(); err != nil {
 			return err
 		}

@@ -57,10 +57,10 @@ func (p *printer) findings() {
 	}
 }
 
-// howToFindLine says what to do next if the first finding is a wrong reply without a source line. It continues the
-// remarks, if there are any.
+// howToFindLine says what to do next if the first finding is a wrong reply without a confirmed source line. It
+// continues the remarks, if there are any.
 func (p *printer) howToFindLine(all []findings.Finding, hasRemarks bool) {
-	if len(all) == 0 || len(all[0].Lines) > 0 || !all[0].HasWrongState() {
+	if len(all) == 0 || slices.ContainsFunc(all[0].Locations, wording.IsConfirmed) || !all[0].HasWrongState() {
 		return
 	}
 	if all[0].Kind == findings.NextStage && slices.Contains(p.result.NotBegun, all[0].Stage) {
