@@ -257,7 +257,7 @@ func (m *historyModel) decide(r *rapid.T, id string, request decide.Request) {
 	replaces := wanted.Deduct != nil && !request.Undo &&
 		(old.Points != nil ||
 			old.Deduct != nil && min(*old.Deduct, *wanted.Deduct) > 0 && *old.Deduct != *wanted.Deduct)
-	mustRefuse := replaces || request.Undo && old.order == 0 ||
+	mustRefuse := replaces || request.Undo && old.order == 0 && wanted == (decision.Adjustment{}) ||
 		wanted.Points != nil && *wanted.Points > 10000 && !request.Bonus ||
 		wanted.Deduct != nil && !m.ungraded[id] && (m.last[id].score == "" || m.last[id].score == string(result.JudgeError))
 	mayRefuse := changes(wanted) && m.ungraded[id] || wanted.Program != "" && (len(m.files[id]) < 2 || m.last[id].files == "")
