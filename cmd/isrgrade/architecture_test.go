@@ -157,13 +157,24 @@ func TestTheRunnerKnowsNothingOfKafka(t *testing.T) {
 
 func TestForbiddenImportsAreRecognized(t *testing.T) {
 	for importer, imported := range map[string]string{
-		"reference/isr": "cases", "internal/osfile": "runner", "runner/toolchain": "reference", "runner": "runner/toolchain",
-		"grader/report": "grader/class/report/attention", "grader/class/store/manifest": "grader/class/report/attention",
-		"grader/class/platform/gradeplan": "grader/class/platform/gradesheet", "grader/class/platform/planreport": "grader/class/platform/sheetroute",
-		"grader/class/record/students": "grader/class/platform/gradesheet", "grader/class/decide": "grader/class/batch",
-		"grader/class/session": "grader/class/grades", "grader/class/platform/sheetroute": "grader/class/platform/moodle",
-		"cases/gen": "time", "grader": "reference/isr", "grader/report/internal/html": "grader/submission", "grader/submission": "grader/class",
-		"cmd/isrgrade/internal/batchcmd": "cmd/isrgrade/internal/checkcmd", "cmd/isrgrade": "cmd/isrgrade/internal/gencmd",
+		"reference/isr":                    "cases",
+		"internal/osfile":                  "runner",
+		"runner/toolchain":                 "reference",
+		"runner":                           "runner/toolchain",
+		"grader/report":                    "grader/class/report/attention",
+		"grader/class/store/manifest":      "grader/class/report/attention",
+		"grader/class/platform/gradeplan":  "grader/class/platform/gradesheet",
+		"grader/class/platform/planreport": "grader/class/platform/sheetroute",
+		"grader/class/record/students":     "grader/class/platform/gradesheet",
+		"grader/class/decide":              "grader/class/batch",
+		"grader/class/session":             "grader/class/grades",
+		"grader/class/platform/sheetroute": "grader/class/platform/moodle",
+		"cases/gen":                        "time",
+		"grader":                           "reference/isr",
+		"grader/report/internal/html":      "grader/submission",
+		"grader/submission":                "grader/class",
+		"cmd/isrgrade/internal/batchcmd":   "cmd/isrgrade/internal/checkcmd",
+		"cmd/isrgrade":                     "cmd/isrgrade/internal/gencmd",
 	} {
 		if brokenRule(importer, imported) == "" {
 			t.Errorf("%s may import %s", importer, imported)

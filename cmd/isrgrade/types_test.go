@@ -32,7 +32,8 @@ func TestAResultIsPlainDataAboutOneProgram(t *testing.T) {
 
 // homes lists the words that would suit many types, each with the packages in which a type has that name.
 var homes = map[string][]string{
-	"Submission": {"runner/toolchain", "grader/internal/intake", "grader/class/collect"}, // one concept, in three layers
+	// A submission is one concept, in three layers.
+	"Submission": {"runner/toolchain", "grader/internal/intake", "grader/class/collect"},
 	"Run":        {"grader/internal/trial"},
 	"Class":      nil,
 	"Student":    {"grader/class/record/students"},

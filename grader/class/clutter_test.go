@@ -104,7 +104,8 @@ func TestHiddenCasesDoNotAffectWhichProgramIsGraded(t *testing.T) {
 	// Both pass the visible cases, so the first by name counts, though only the other passes the hidden case.
 	s := newClassroomWith(t, &isrExercise().Track, hiddenSuite(), map[string]string{"jo_8_90_b.sh": scriptWith(), "jo_LATE_8_91_a.sh": script(spyDirective)})
 	s.run()
-	if got := s.results()["8"]; got.GradedFile != "a.sh" || got.Program != "jo_LATE_8_91_a.sh" || !got.Late.IsLate() || got.Score() == got.MaxScore {
+	if got := s.results()["8"]; got.GradedFile != "a.sh" || got.Program != "jo_LATE_8_91_a.sh" ||
+		!got.Late.IsLate() || got.Score() == got.MaxScore {
 		t.Errorf("graded %q of %q, late %q, with %s points", got.GradedFile, got.Program, got.Late, got.Score())
 	}
 }

@@ -41,7 +41,8 @@ func TestIsrgradesOwnFilesAreNotSubmissions(t *testing.T) {
 	t.Parallel()
 	folder := t.TempDir()
 	makeFiles(t, folder, []string{"alice.py", "roster.csv", "graded/results.csv"})
-	found, err := collect.Find(folder, []string{filepath.Join(folder, "roster.csv"), filepath.Join(folder, "graded"), ""})
+	except := []string{filepath.Join(folder, "roster.csv"), filepath.Join(folder, "graded"), ""}
+	found, err := collect.Find(folder, except)
 	if err != nil {
 		t.Fatal(err)
 	}

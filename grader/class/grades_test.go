@@ -30,7 +30,8 @@ func TestResultsAreRefusedUntilAnInterruptedRunFinishes(t *testing.T) {
 			t.Errorf("%s: the error is %v; want an unfinished run", path, err)
 		}
 	}
-	if _, err := merge.Run([]string{plan.Out}, t.TempDir(), "", plan.Tracks); err == nil || !strings.Contains(err.Error(), "unfinished") {
+	_, err := merge.Run([]string{plan.Out}, t.TempDir(), "", plan.Tracks)
+	if err == nil || !strings.Contains(err.Error(), "unfinished") {
 		t.Errorf("Merge returned %v; want an error about an unfinished run", err)
 	}
 	s.run()

@@ -55,7 +55,8 @@ func (c heldClass) batch() {
 // refuse lets a batch on a folder with the given file fail.
 func (c heldClass) refuse(dir, name, text string, why error) {
 	c.must(os.WriteFile(filepath.Join(dir, name), []byte(text), 0o755))
-	_, err := grades.RememberRefusal(c.plan.Out, grades.Refusal{Folder: dir, IsOtherExercise: batch.IsOtherExercise(why)}, findTrack)
+	refused := grades.Refusal{Folder: dir, IsOtherExercise: batch.IsOtherExercise(why)}
+	_, err := grades.RememberRefusal(c.plan.Out, refused, findTrack)
 	c.must(err)
 }
 

@@ -33,8 +33,10 @@ var (
 	}
 	termFiles    = []string{"leader.sh", "second.sh"}
 	termPrograms = []string{scriptWith(), script(faultDirective), scriptWith("shrink-at-limit"), script(crashDirective), script(spyDirective)}
-	termStatuses = []decision.Status{{}, {Late: late.FromCell("2 days late")}, {Draft: true}, {Late: late.FromCell("5 hours late")}}
-	termSuites   = []func() *grader.Suite{
+	termStatuses = []decision.Status{
+		{}, {Late: late.FromCell("2 days late")}, {Draft: true}, {Late: late.FromCell("5 hours late")},
+	}
+	termSuites = []func() *grader.Suite{
 		ordinarySuite,
 		heavierSuite,
 		hiddenSuite,

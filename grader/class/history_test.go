@@ -214,7 +214,8 @@ func (m *historyModel) paste(r *rapid.T) {
 	for _, concern := range list {
 		for _, entry := range concern.Entries {
 			if !entry.NotDismissible {
-				m.decide(r, entry.ID, decide.Request{IDs: []string{entry.ID}, Adjustment: decision.Adjustment{Reviewed: true}})
+				reviewed := decision.Adjustment{Reviewed: true}
+				m.decide(r, entry.ID, decide.Request{IDs: []string{entry.ID}, Adjustment: reviewed})
 			}
 		}
 	}

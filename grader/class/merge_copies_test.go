@@ -105,10 +105,12 @@ func TestADecisionIsStoredEvenIfAReportCannotBeWritten(t *testing.T) {
 		t.Fatal(err)
 	}
 	_, _, err := decide.Record(class.plan.Out, setPoints("ada", 8500), findTrack)
-	if !errors.As(err, new(*session.ReportsError)) || !strings.HasPrefix(err.Error(), "the decision is stored") || !strings.Contains(err.Error(), "run: isrgrade decide ") {
+	if !errors.As(err, new(*session.ReportsError)) || !strings.HasPrefix(err.Error(), "the decision is stored") ||
+		!strings.Contains(err.Error(), "run: isrgrade decide ") {
 		t.Fatalf("the error is %v", err)
 	}
-	if err := errors.Join(os.RemoveAll(index), session.Recover(class.plan.Out, findTrack)); err != nil || class.results()["ada"].Score() != result.Points(8500) {
+	err = errors.Join(os.RemoveAll(index), session.Recover(class.plan.Out, findTrack))
+	if err != nil || class.results()["ada"].Score() != result.Points(8500) {
 		t.Errorf("after the remedy (%v), the results are\n%s", err, class.file(folder.CSVFile))
 	}
 }

@@ -187,7 +187,9 @@ func TestADownloadGetsTheIDsOfTheWebService(t *testing.T) {
 		if c.isGone {
 			last.Submissions, last.Gone = nil, last.Submissions
 		}
-		submissions := []collect.Submission{{ID: c.download[strings.Index(c.download, "_")+1:], Program: c.download + file}}
+		submissions := []collect.Submission{
+			{ID: c.download[strings.Index(c.download, "_")+1:], Program: c.download + file},
+		}
 		err := (&session.StoredState{Previous: last}).LinkDownload(submissions, c.roster)
 		if (err != nil) != (c.id == "") || err == nil && submissions[0].ID != c.id {
 			t.Errorf("%s: got %q, %v; want %q", name, submissions[0].ID, err, c.id)

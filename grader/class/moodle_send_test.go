@@ -342,7 +342,8 @@ func TestAGradeThatMoodleHidesOfAGroupsNewMemberIsLeft(t *testing.T) {
 			c.site.TypeGrade(cy, "9")
 			c.mustBatch()
 			_, verified, err := c.trySend(t.Context(), gradeplan.Choices{})
-			if err != nil || len(verified.Differences) != 1 || verified.Plan.Items[2].Obstacle != gradeplan.UnseenGrade {
+			if err != nil || len(verified.Differences) != 1 ||
+				verified.Plan.Items[2].Obstacle != gradeplan.UnseenGrade {
 				t.Errorf("the differences are %+v, and the error is %v", verified.Differences, err)
 			}
 			c.want(cy, "9/ 0 []")

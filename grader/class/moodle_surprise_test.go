@@ -49,10 +49,12 @@ func TestNobodyIsWrittenAfterASurprise(t *testing.T) {
 		"the grade in the gradebook: none -> 90, and not 100": set(func(s *settings) { s.LatePenalty = 10 }),
 		"the newest attempt: 1 -> 2":                          set(func(s *settings) { s.Attempts = 3 }),
 		`the feedback file "a.pdf": 500000 bytes -> none`:     set(func(s *settings) { s.MaxBytes = 400_000 }),
-		`the comment: none -> "a"`:                            func(s *fakemoodle.Site, id int) { s.TypeComment(id, "a") },
-		`the outcome "Style": none -> 3`:                      func(s *fakemoodle.Site, id int) { s.Rate(id, 3) },
-		"the annotated PDF file: none -> there":               func(s *fakemoodle.Site, id int) { s.Annotate(id, "a") },
-		"the grade of attempt 1: none -> none, and not 100":   func(s *fakemoodle.Site, id int) { s.Lock(id, true) },
+		`the comment: none -> "a"`: func(s *fakemoodle.Site, id int) {
+			s.TypeComment(id, "a")
+		},
+		`the outcome "Style": none -> 3`:                    func(s *fakemoodle.Site, id int) { s.Rate(id, 3) },
+		"the annotated PDF file: none -> there":             func(s *fakemoodle.Site, id int) { s.Annotate(id, "a") },
+		"the grade of attempt 1: none -> none, and not 100": func(s *fakemoodle.Site, id int) { s.Lock(id, true) },
 	} {
 		t.Run(want, func(t *testing.T) {
 			c, ada, ben := newGradedClass(t, settings{Outcome: true})

@@ -217,12 +217,14 @@ func TestAnOldWorksheetDoesNotCostAnAttempt(t *testing.T) {
 		for i := range term.book.Store.Rows { // as in a folder of 1.11.0, which cannot tell that a worksheet is old
 			term.book.Store.Rows[i].Snapshot = uploaded.Snapshot{}
 		}
-		if filling := term.fill(recorded(t, "attempts/"+name), sheetroute.Options{}); filling.Text != nil || len(filling.Reopened) != 3 {
+		filling := term.fill(recorded(t, "attempts/"+name), sheetroute.Options{})
+		if filling.Text != nil || len(filling.Reopened) != 3 {
 			t.Errorf("%s: changes %v, reopened %v", name, filling.Changes, filling.Reopened)
 		}
 	}
-	if filling := term.fill(recorded(t, "attempts/2-uploaded"), sheetroute.Options{Replace: []string{"57"}}); len(filling.UsedAttempts) != 1 {
-		t.Errorf("with --replace: %v", filling.Changes)
+	replaced := term.fill(recorded(t, "attempts/2-uploaded"), sheetroute.Options{Replace: []string{"57"}})
+	if len(replaced.UsedAttempts) != 1 {
+		t.Errorf("with --replace: %v", replaced.Changes)
 	}
 }
 

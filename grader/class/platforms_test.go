@@ -10,11 +10,15 @@ import (
 
 func TestARosterGivesAMoodleGroupItsMembers(t *testing.T) {
 	t.Parallel()
-	roster, err := collect.ParseRoster("ws.csv", []byte("Identifier,Full name,Group\nParticipant 5,Ann Ash,Team A\nParticipant 6,Bo Birch,Team A\nParticipant 7,Cy Dale,Team B\n"))
+	const text = "Identifier,Full name,Group\n" +
+		"Participant 5,Ann Ash,Team A\nParticipant 6,Bo Birch,Team A\nParticipant 7,Cy Dale,Team B\n"
+	roster, err := collect.ParseRoster("ws.csv", []byte(text))
 	if err != nil {
 		t.Fatal(err)
 	}
-	submissions := collect.FromStored([]students.Student{{ID: "7", Name: "Team A", Program: "Team A_7_assignsubmission_file"}})
+	submissions := collect.FromStored([]students.Student{
+		{ID: "7", Name: "Team A", Program: "Team A_7_assignsubmission_file"},
+	})
 	gaps := roster.Join(submissions)
 	if got := submissions[0].MemberIDs(); !slices.Equal(got, []string{"5", "6"}) ||
 		!slices.Equal(labels(gaps.Missing), []string{"Cy Dale (7)"}) {

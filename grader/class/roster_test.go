@@ -46,7 +46,9 @@ func TestARosterIsReadAsPlatformsAndSpreadsheetsWriteIt(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			submissions := collect.FromStored([]students.Student{{ID: test.id, Email: test.email, Name: "from the platform"}})
+			submissions := collect.FromStored([]students.Student{
+				{ID: test.id, Email: test.email, Name: "from the platform"},
+			})
 			gaps := roster.Join(submissions)
 			if submissions[0].Name != test.want {
 				t.Errorf("the name is %q; want %q", submissions[0].Name, test.want)
@@ -102,7 +104,9 @@ func TestUnmatchedStudentsAndSubmissionsAreListed(t *testing.T) {
 
 func TestEveryMemberOfAGroupCountsAsHavingSubmitted(t *testing.T) {
 	t.Parallel()
-	roster, err := collect.ParseRoster("roster.csv", []byte("SID,Email,Name\n7,alan@example.org,\"Turing, Alan\"\n8,grace@example.org,\"Hopper, Grace\"\n9,kurt@example.org,\"Gödel, Kurt\"\n"))
+	const text = "SID,Email,Name\n7,alan@example.org,\"Turing, Alan\"\n" +
+		"8,grace@example.org,\"Hopper, Grace\"\n9,kurt@example.org,\"Gödel, Kurt\"\n"
+	roster, err := collect.ParseRoster("roster.csv", []byte(text))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -158,10 +162,11 @@ func TestAGroupThatTheRosterDoesNotKnowKeepsItsNames(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	submissions := collect.FromStored([]students.Student{{ID: "submission_12", Name: "Alan, Grace", Members: []students.Member{
-		{ID: "7", Name: "Alan", Email: ""},
-		{ID: "8", Name: "Grace", Email: ""},
-	}}})
+	submissions := collect.FromStored([]students.Student{{ID: "submission_12", Name: "Alan, Grace",
+		Members: []students.Member{
+			{ID: "7", Name: "Alan", Email: ""},
+			{ID: "8", Name: "Grace", Email: ""},
+		}}})
 	gaps := roster.Join(submissions)
 	if submissions[0].Name != "Alan, Grace" ||
 		!slices.Equal(labels(gaps.Unknown), []string{"Alan, Grace (submission_12)"}) {
@@ -235,7 +240,9 @@ func FuzzARosterNeverPanics(f *testing.F) {
 // GitHub Classroom's roster has the name in its identifier, and an empty name.
 func TestAStudentWithoutANameIsCalledByTheIdentifier(t *testing.T) {
 	t.Parallel()
-	roster, err := collect.ParseRoster("classroom_roster.csv", []byte("\"identifier\",\"github_username\",\"github_id\",\"name\"\n\"Lovelace, Ada\",\"ada-l\",\"42\",\"\"\n\"s7\",\"alan\",\"43\",\"Alan Turing\"\n"))
+	const text = "\"identifier\",\"github_username\",\"github_id\",\"name\"\n" +
+		"\"Lovelace, Ada\",\"ada-l\",\"42\",\"\"\n\"s7\",\"alan\",\"43\",\"Alan Turing\"\n"
+	roster, err := collect.ParseRoster("classroom_roster.csv", []byte(text))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -264,7 +271,8 @@ func TestLatenessComesFromThePlatformAndChangesNoPoints(t *testing.T) {
 	if at := slices.Index(rows[0], "late"); at < 0 || rows[1][at] != "late" || rows[2][at] != "" {
 		t.Errorf("the gradebook does not say who is late:\n%s", s.file(folder.CSVFile))
 	}
-	if !regexp.MustCompile(`(?s)Late work[^<]*: 1</h3>.*<td><bdi>late; a late policy`).MatchString(s.file(folder.IndexFile)) {
+	listed := regexp.MustCompile(`(?s)Late work[^<]*: 1</h3>.*<td><bdi>late; a late policy`)
+	if !listed.MatchString(s.file(folder.IndexFile)) {
 		t.Error("the page of the class does not say who is late")
 	}
 }

@@ -142,7 +142,8 @@ func zeroSituations() map[string]situation {
 			play: func(c routedClass) { c.site.Enroll(fakemoodle.Student{First: "Cy"}) },
 		},
 		"a member of the group has an extension": {
-			settings: fakemoodle.Settings{Teams: true}, student: fakemoodle.Student{Group: "Blue"}, ada: "100", ben: "-",
+			settings: fakemoodle.Settings{Teams: true}, student: fakemoodle.Student{Group: "Blue"},
+			ada: "100", ben: "-",
 			play: func(c routedClass) {
 				c.site.Enroll(fakemoodle.Student{First: "Cy", Group: "Blue", Extension: inDays(2)})
 			},
@@ -187,7 +188,8 @@ func attemptSituations() map[string]situation {
 		"that grade has opened an attempt": {
 			settings: automatic, play: func(c routedClass) { c.site.TypeGrade(c.ada, "7") }, ada: "7 in attempt 2",
 		},
-		"the same score again":     {settings: automatic, play: func(c routedClass) { c.write() }, ada: "100 in attempt 2"},
+		"the same score again": {settings: automatic, play: func(c routedClass) { c.write() },
+			ada: "100 in attempt 2"},
 		"a correction":             {play: correct(false), ada: "95"},
 		"one would use an attempt": {settings: automatic, play: correct(false), ada: "100 in attempt 2"},
 		"the instructor wants it":  {settings: automatic, play: correct(true), ada: "95 in attempt 3"},
@@ -234,7 +236,8 @@ func draftSituations() map[string]situation {
 				saveAfterGrade(c)
 			},
 		},
-		"graded work has become a draft again": {settings: single, play: saveAfterGrade, ada: "100", onlyByService: true},
+		"graded work has become a draft again": {settings: single, play: saveAfterGrade, ada: "100",
+			onlyByService: true},
 	}
 }
 

@@ -61,7 +61,10 @@ func TestShardFromEnvironment(t *testing.T) {
 		{"Kubernetes, more pods than counted", map[string]string{"JOB_COMPLETION_INDEX": "3", "JOB_COMPLETIONS": "3"}, ""},
 		{"no number", map[string]string{"SLURM_ARRAY_TASK_ID": "x", "SLURM_ARRAY_TASK_COUNT": "4"}, ""},
 	} {
-		shard, _, err := batch.ShardFromEnvironment(func(name string) (string, bool) { value, found := test.env[name]; return value, found })
+		shard, _, err := batch.ShardFromEnvironment(func(name string) (string, bool) {
+			value, found := test.env[name]
+			return value, found
+		})
 		got := shard.String()
 		if err != nil {
 			got = ""

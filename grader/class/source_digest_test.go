@@ -29,7 +29,8 @@ func TestSourceDigestIgnoresCommentsAndWhiteSpace(t *testing.T) {
 		folder := t.TempDir()
 		makeFile(t, filepath.Join(folder, "one"+test.extension), test.one)
 		makeFile(t, filepath.Join(folder, "other"+test.extension), test.other)
-		one, other := copies.Digest(collect.CommentsOf, filepath.Join(folder, "one"+test.extension)), copies.Digest(collect.CommentsOf, filepath.Join(folder, "other"+test.extension))
+		one := copies.Digest(collect.CommentsOf, filepath.Join(folder, "one"+test.extension))
+		other := copies.Digest(collect.CommentsOf, filepath.Join(folder, "other"+test.extension))
 		if one == "" || (one == other) != test.same {
 			t.Errorf("%s: the digests are %q and %q; the same: want %t", test.why, one, other, test.same)
 		}

@@ -52,8 +52,10 @@ func (m *lateTerm) act(s *lateStudent) {
 	case s.version == 0 || action == 0:
 		s.hadWork = s.version > 0
 		s.version++
-		s.handedIn = s.handedIn.Add(time.Duration(1+m.random.IntN(50))*time.Hour + time.Duration(m.random.IntN(2))*time.Second)
-		m.site.HandIn(s.user, fakemoodle.Work{Files: fakemoodle.Files{"leader.sh": programOf(s.version)}, At: s.handedIn})
+		later := time.Duration(1+m.random.IntN(50))*time.Hour + time.Duration(m.random.IntN(2))*time.Second
+		s.handedIn = s.handedIn.Add(later)
+		files := fakemoodle.Files{"leader.sh": programOf(s.version)}
+		m.site.HandIn(s.user, fakemoodle.Work{Files: files, At: s.handedIn})
 	case action == 1:
 		s.due = s.due.Add(time.Duration(m.random.IntN(60)) * time.Hour)
 		m.site.ChangeStudent(s.user, func(student *fakemoodle.Student) { student.Extension = s.due })

@@ -124,7 +124,8 @@ func (m *termModel) batch(sheet, files snapshot, overLast bool) {
 	plan.Students = roster
 	plan.Roster = roster.Join(found.Submissions)
 	_, err = batch.Run(m.Context(), plan)
-	if errors.As(err, new(*session.OtherAssignmentError)) { // Everybody has handed in again, and the instructor says so.
+	// Everybody has handed in again, and the instructor says so.
+	if errors.As(err, new(*session.OtherAssignmentError)) {
 		acceptNewWork(m, plan.Out)
 		_, err = batch.Run(m.Context(), plan)
 	}
@@ -177,7 +178,8 @@ func (m *termModel) fillAndUpload(d snapshot) {
 }
 
 func (m *termModel) decide(id string, decision decision.Adjustment) {
-	_, _, err := decide.Record(m.class.plan.Out, decide.Request{IDs: []string{id}, Adjustment: decision}, m.class.plan.Tracks)
+	request := decide.Request{IDs: []string{id}, Adjustment: decision}
+	_, _, err := decide.Record(m.class.plan.Out, request, m.class.plan.Tracks)
 	if errors.As(err, new(*refusal.Error)) { // there is no score to deduct from
 		return
 	}

@@ -73,7 +73,8 @@ func TestAMergeRefusesTwoVersionsInOneShard(t *testing.T) {
 	s.withTools(t, "gcc 2", "Lua 1")
 	s.plan.Only = []string{"ada"}
 	s.gradeShard(dir, 1)
-	if _, err := merge.Run(shards, filepath.Join(dir, "class"), "", findTrack); !strings.Contains(fmt.Sprint(err), "not the same tools") {
+	_, err := merge.Run(shards, filepath.Join(dir, "class"), "", findTrack)
+	if !strings.Contains(fmt.Sprint(err), "not the same tools") {
 		t.Errorf("got %v", err)
 	}
 }
@@ -103,11 +104,13 @@ func TestAMergeNamesAStaleShardAndOneWithAJudgeError(t *testing.T) {
 	stale := s.gradeShard(dir, 2)
 	handIn("#2")
 	shards := []string{s.gradeShard(dir, 1), stale}
-	if _, err := merge.Run(shards, filepath.Join(dir, "class"), "", findTrack); !strings.HasSuffix(fmt.Sprint(err), "run again: "+stale) {
+	_, err := merge.Run(shards, filepath.Join(dir, "class"), "", findTrack)
+	if !strings.HasSuffix(fmt.Sprint(err), "run again: "+stale) {
 		t.Errorf("got %v, want advice to run %s again", err, stale)
 	}
 	s.gradeShard(dir, 2)
-	if done, err := merge.Run(shards, filepath.Join(dir, "class"), "", findTrack); err != nil || !slices.Equal(done.FailedIn, shards[:1]) {
+	done, err := merge.Run(shards, filepath.Join(dir, "class"), "", findTrack)
+	if err != nil || !slices.Equal(done.FailedIn, shards[:1]) {
 		t.Errorf("got %v and judge errors in %v", err, done.FailedIn)
 	}
 }
@@ -117,7 +120,8 @@ func TestAMergeTakesTheScoreOfARegrade(t *testing.T) {
 	healthy := s.plan.Open
 	s.plan.Open = func(context.Context) (runner.Runner, error) { return &silentRunner{}, nil }
 	for _, accepted := range []int{0, 2} {
-		done, err := merge.Run([]string{s.gradeShard(dir, 1), s.gradeShard(dir, 2)}, filepath.Join(dir, "class"), "", findTrack)
+		shards := []string{s.gradeShard(dir, 1), s.gradeShard(dir, 2)}
+		done, err := merge.Run(shards, filepath.Join(dir, "class"), "", findTrack)
 		if err != nil || done.Summary.Verdicts[result.Accepted] != accepted || done.FailedIn != nil {
 			t.Fatalf("got %v and %v, want %d accepted", err, done.Summary.Verdicts, accepted)
 		}

@@ -142,7 +142,9 @@ func TestStoredCasesArePrivateAndEditsAreRefused(t *testing.T) {
 
 func TestAPageShowsTheSourceAsBoundedText(t *testing.T) {
 	t.Parallel()
-	s := newClassroom(t, map[string]string{"ada.sh": scriptWith() + "# </pre><script>\x1b\u202e\n" + strings.Repeat("#\n", collect.MaxSourceBytes) + "# the end\n"})
+	program := scriptWith() + "# </pre><script>\x1b\u202e\n" +
+		strings.Repeat("#\n", collect.MaxSourceBytes) + "# the end\n"
+	s := newClassroom(t, map[string]string{"ada.sh": program})
 	s.run()
 	page := s.file("students/ada.html")
 	if !strings.Contains(page, "&lt;/pre&gt;&lt;script&gt;") || strings.ContainsAny(page, "\x1b\u202e") {

@@ -205,7 +205,8 @@ func gradesNeedNoScrolling(t *testing.T, b browsertest.Tab) {
 		for i := range class {
 			class[i].ID, class[i].Stages = fmt.Sprint(i), withStagesOf(lesson.Track())[0].Stages
 			s := &class[i]
-			if entries := []*string{&s.Cause, &s.Crashes, &s.Hangs, &s.Late.Words, &s.HiddenGap, &s.OtherTrack}; i%8 < 6 {
+			entries := []*string{&s.Cause, &s.Crashes, &s.Hangs, &s.Late.Words, &s.HiddenGap, &s.OtherTrack}
+			if i%8 < 6 {
 				*entries[i%8] = cause
 			}
 			if s.Late.Words != "" {

@@ -102,8 +102,8 @@ type VisibleFindings struct {
 	OtherTrack string `json:"other_track,omitempty"`
 	// Notes are shown before the rest of the report.
 	Notes []string `json:"notes,omitempty"`
-	// OlderTool reports that the program does not build or start, with a tool that is older than the exercise is written
-	// for. One of the Notes names the tool.
+	// OlderTool reports that the program does not build or start, with a tool that is older than the exercise is
+	// written for. One of the Notes names the tool.
 	OlderTool bool `json:"older_tool,omitempty"`
 	// Starter reports that the graded program prints what the starter prints, and so shows no work.
 	Starter bool `json:"starter,omitempty"`

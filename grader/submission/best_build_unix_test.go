@@ -41,7 +41,9 @@ func TestTheBestOfThreeBuildsIsKeptInAnyOrder(t *testing.T) {
 			return fakeBuild{passes: passes[build], crash: fmt.Sprint("build ", build)}.run(spec, input, visible)
 		}}
 		graded, err := g.Grade(t.Context(), []runner.Runner{r}, toolchain.Submission{Path: folder}, "ada", nil)
-		passed := slices.DeleteFunc(graded.Cases, func(c result.CaseResult) bool { return c.Verdict != result.Accepted })
+		passed := slices.DeleteFunc(graded.Cases, func(c result.CaseResult) bool {
+			return c.Verdict != result.Accepted
+		})
 		if err != nil || len(passed) != 3 {
 			t.Errorf("of builds that pass %v cases, the graded one passes %d (%v)", passes, len(passed), err)
 		}

@@ -48,13 +48,15 @@ func TestWhenAnOlderToolMayHaveCausedTheZero(t *testing.T) {
 		{"it always crashes", note, 0, crashed, true},
 		{"it always crashes, with a new tool", nil, 0, crashed, false},
 		{"it prints nothing", note, 0, result.CaseResult{Verdict: result.WrongAnswer, Line: 1}, true},
-		{"its first line is wrong", note, 0, result.CaseResult{Verdict: result.WrongAnswer, Line: 1, Actual: "x"}, false},
+		{"its first line is wrong", note, 0,
+			result.CaseResult{Verdict: result.WrongAnswer, Line: 1, Actual: "x"}, false},
 		{"its second line is missing", note, 0, result.CaseResult{Verdict: result.WrongAnswer, Line: 2}, false},
 		{"it passes a case without points", note, 0, result.CaseResult{Verdict: result.Accepted}, false},
 		{"a hidden case tells nothing", note, 0, result.CaseResult{Verdict: result.Accepted, Hidden: true}, true},
 		{"it has points", note, 1, crashed, false},
 	} {
-		r := withOlderTools(result.Result{Score: test.score, Cases: []result.CaseResult{test.first, crashed}}, test.notes)
+		graded := result.Result{Score: test.score, Cases: []result.CaseResult{test.first, crashed}}
+		r := withOlderTools(graded, test.notes)
 		if r.OlderTool != test.want || len(r.Notes) != len(test.notes) {
 			t.Errorf("%s: OlderTool is %t, with the notes %q", test.name, r.OlderTool, r.Notes)
 		}

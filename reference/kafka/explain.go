@@ -261,7 +261,8 @@ func (x explainer) explainHW() []reference.Note {
 // explainReportedHW explains why the reply to a fetch that has raised the HW has the old one.
 func (x explainer) explainReportedHW() []reference.Note {
 	if before := x.execution.hwBefore; before != x.after.HW {
-		return reference.About(reference.ReplyHWTopic, linef("the reply carries the HW from before the fetch, %d", before))
+		return reference.About(reference.ReplyHWTopic,
+			linef("the reply carries the HW from before the fetch, %d", before))
 	}
 	return nil
 }

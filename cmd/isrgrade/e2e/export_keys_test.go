@@ -71,7 +71,8 @@ func TestIntegrationEveryKeySurvivesEveryExportThatMayHaveIt(t *testing.T) {
 		{"student", "isrgrade.yaml", public},
 		{"github", "isrgrade.yaml", public},
 		{"classroom50", "autograder/grading.yaml", public + " confine jobs"},
-		{"gradescope", "grading.yaml", public + " confine jobs show late suites.hidden.dir suites.hidden.seed suites.hidden.count suites.hidden.vary"},
+		{"gradescope", "grading.yaml", public + " confine jobs show late suites.hidden.dir " +
+			"suites.hidden.seed suites.hidden.count suites.hidden.vary"},
 	}
 	defaults, _ := config.Load("", "")
 	isSet := map[string]bool{}

@@ -47,7 +47,8 @@ func TestIntegrationDocumentsShowTheHelpOfEachCommand(t *testing.T) {
 	}
 	add([]string{"isrgrade"}, rootcmd.New(&console.Console{}).VisibleCommands())
 	page, shared := cutSharedOptions(page)
-	const head = "# Commands\n\nThis is what `--help` prints for each command, without its repeats. An option that has " +
+	const head = "# Commands\n\nThis is what `--help` prints for each command, without its repeats. " +
+		"An option that has " +
 		"no description is one of the\n[shared options](#shared-options). `make golden` writes this page.\n"
 	checkGenerated(t, "docs/reference/commands.md", head+page+"\n## Shared options\n\n```text\n"+shared+"```\n")
 }

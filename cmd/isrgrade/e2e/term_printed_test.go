@@ -52,7 +52,10 @@ func (m *printedTerm) download() {
 		text = "Identifier,Full name,Status,Grade,Maximum grade\n"
 	}
 	for i, grade := range m.grades {
-		status := map[bool]string{true: "Submitted for grading", false: "No submission - Assignment is overdue by: 1 day"}[i < m.handedIn]
+		status := "No submission - Assignment is overdue by: 1 day"
+		if i < m.handedIn {
+			status = "Submitted for grading"
+		}
 		if m.isMoodle {
 			text += fmt.Sprintf("Participant %d,Pat Example,%s,%s,%d.00\n", 100+i, status, grade, m.maximum)
 		} else {

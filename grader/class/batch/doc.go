@@ -10,8 +10,8 @@
 //     process neither loses nor duplicates such a line.
 //   - A result of this executable is reused only if the submitted files, the cases, the options and the machine's
 //     compilers and interpreters are all unchanged. New weights rescore it without a run.
-//   - A result of another executable is kept until its files change or [Plan.Regrade] is set, so that an upgrade changes no
-//     grade. A judge_error is never kept.
+//   - A result of another executable is kept until its files change or [Plan.Regrade] is set, so that an upgrade
+//     changes no grade. A judge_error is never kept.
 //   - Results do not depend on the number of workers, on the order in which they finish, or
 //     on how often the run was interrupted.
 //   - A run keeps the results on disk, and only a small record of each submission in memory.

@@ -133,11 +133,12 @@ func (b *batch) hashClass(ctx context.Context) (own []job, err error) {
 }
 
 // downloadTime estimates when a submission was downloaded: it returns the modification time of the submission's newest file,
-// or of the archive that holds the class. merge.Run compares these times to find a student's newest submission. The time of the
-// run would not do, because an old download may be graded after a newer one.
+// or of the archive that holds the class. merge.Run compares these times to find a student's newest submission. The
+// time of the run would not do, because an old download may be graded after a newer one.
 func (b *batch) downloadTime(submission collect.Submission) time.Time {
 	s := b.session
-	if info, err := os.Stat(s.Scope.Folder); err == nil && !info.IsDir() { // the class is an archive, and its files were only just unpacked
+	// The class is an archive, and its files were only just unpacked.
+	if info, err := os.Stat(s.Scope.Folder); err == nil && !info.IsDir() {
 		return info.ModTime().UTC()
 	}
 	var newest time.Time
@@ -147,7 +148,8 @@ func (b *batch) downloadTime(submission collect.Submission) time.Time {
 			if err != nil || found.IsDir() {
 				return nil
 			}
-			if info, err := found.Info(); err == nil && info.ModTime().After(newest) && info.ModTime().Before(s.Stamp.Time) {
+			info, err := found.Info()
+			if err == nil && info.ModTime().After(newest) && info.ModTime().Before(s.Stamp.Time) {
 				newest = info.ModTime().UTC()
 			}
 			return nil
@@ -165,5 +167,8 @@ func (b *batch) isSelected(id string) bool {
 func newJob(settings journal.Key, submission collect.Submission) job {
 	content := submission.Content()
 	settings.Content = content.Digest
-	return job{key: settings, submissions: []collect.Submission{submission}, refused: content.Refused, readErr: content.ReadErr}
+	return job{
+		key: settings, submissions: []collect.Submission{submission},
+		refused: content.Refused, readErr: content.ReadErr,
+	}
 }

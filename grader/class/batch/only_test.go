@@ -12,7 +12,8 @@ import (
 // roster and a group's members all reach them.
 func TestOnlyAcceptsTheNamesFromEverySource(t *testing.T) {
 	t.Parallel()
-	roster, err := collect.ParseRoster("roster.csv", []byte("Student,ID,SIS Login ID,Email\n\"Lovelace, Ada\",123,al17,ada@example.org\n"))
+	const text = "Student,ID,SIS Login ID,Email\n\"Lovelace, Ada\",123,al17,ada@example.org\n"
+	roster, err := collect.ParseRoster("roster.csv", []byte(text))
 	if err != nil {
 		t.Fatal(err)
 	}

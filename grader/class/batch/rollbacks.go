@@ -18,8 +18,9 @@ func lastChoicesOf(s *session.Session) lastChoices {
 	return lastChoices{attention.Displaced(s.Previous, s.Store), students.NewDirectory(collect.ToStored(s.Class))}
 }
 
-// recordRollback adds a submission to b.rollbacks if it has gone back to files that newer ones had replaced, which usually
-// means that an old download is being graded. The argument content is the digest of the submission's present files.
+// recordRollback adds a submission to b.rollbacks if it has gone back to files that newer ones had replaced, which
+// usually means that an old download is being graded. The argument content is the digest of the submission's present
+// files.
 func (b *batch) recordRollback(submission collect.Submission, content string) {
 	s := b.session
 	change := manifest.FileChange{

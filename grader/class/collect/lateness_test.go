@@ -18,9 +18,11 @@ func TestADownloadsOwnTableSaysWhoIsLate(t *testing.T) {
 		layout, file, text, commit string
 		want                       late.Lateness
 	}{
-		"late in Sakai":       {"Sakai", "grades.csv", sakai + "s1,ada,Ames,Ada,,2026-06-03,Late\n", "", late.Marked()},
-		"on time in Sakai":    {"Sakai", "grades.csv", sakai + "ada,ada,Ames,Ada,,2026-06-01,On time\n", "", late.By(0)},
-		"another student":     {"Sakai", "grades.csv", sakai + "ben,ben,Bell,ada,,2026-06-03,Late\n", "", late.Lateness{}},
+		"late in Sakai": {"Sakai", "grades.csv", sakai + "s1,ada,Ames,Ada,,2026-06-03,Late\n", "", late.Marked()},
+		"on time in Sakai": {"Sakai", "grades.csv", sakai + "ada,ada,Ames,Ada,,2026-06-01,On time\n",
+			"", late.By(0)},
+		"another student": {"Sakai", "grades.csv", sakai + "ben,ben,Bell,ada,,2026-06-03,Late\n",
+			"", late.Lateness{}},
 		"the late commit":     {"Classroom 50", "scores.csv", classroom, "bbbbbbb123", late.Marked()},
 		"the punctual commit": {"Classroom 50", "scores.csv", classroom, "aaaaaaa123", late.By(0)},
 		"a commit of no row":  {"Classroom 50", "scores.csv", classroom, "ccccccc123", late.Lateness{}},
@@ -45,7 +47,8 @@ func TestARosterTellsOnlyTheLatenessOfTheVersionThatItNames(t *testing.T) {
 		submission students.Student
 		want       string
 	}{
-		"the same submission": {gradescope, students.Student{Program: "submission_19"}, "1 day 18 hours 53 mins 7 secs late"},
+		"the same submission": {gradescope, students.Student{Program: "submission_19"},
+			"1 day 18 hours 53 mins 7 secs late"},
 		"an older submission": {gradescope, students.Student{Program: "submission_11"}, ""},
 		"a renamed folder":    {gradescope, students.Student{Program: "7"}, "1 day 18 hours 53 mins 7 secs late"},
 		"the same commit":     {classroom, students.Student{Version: students.Version{Commit: "bbbbbbb123"}}, "late"},

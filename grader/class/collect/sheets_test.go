@@ -16,7 +16,8 @@ func TestAGradeSheetIsNoSubmission(t *testing.T) {
 		"in Sakai's download": {fstest.MapFS{
 			"Example, Ada(ada)/Submission attachment(s)/a.c": program, "grades.csv": sheet, "grades-filled.csv": sheet,
 		}, []string{"ada"}},
-		"under any name": {fstest.MapFS{"ada.c": program, "Upload.CSV": sheet, "gc-filled.xls": sheet}, []string{"ada"}},
+		"under any name": {fstest.MapFS{"ada.c": program, "Upload.CSV": sheet, "gc-filled.xls": sheet},
+			[]string{"ada"}},
 		"a student's file that is only named like a table": {fstest.MapFS{"ada.csv": program}, []string{"ada"}},
 		"a table that a student has uploaded": {
 			fstest.MapFS{"ada_101_1_a.c": program, "ben_102_2_a.csv": sheet}, []string{"101", "102"},

@@ -81,8 +81,8 @@ func ToStored(submissions []Submission) []students.Student {
 	return rows
 }
 
-// This file handles students without a submission: those who never had one ("absent"), and those whose submission has left the
-// class's folder ("gone"). The instructor can still give them points with "isrgrade decide".
+// This file handles students without a submission: those who never had one ("absent"), and those whose submission has
+// left the class's folder ("gone"). The instructor can still give them points with "isrgrade decide".
 
 // IsPlaceholder reports whether the submission is a placeholder for a student who has no submission, but gets points.
 func (e Submission) IsPlaceholder() bool { return e.Program == "" && len(e.Files) == 0 }

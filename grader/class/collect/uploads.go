@@ -103,10 +103,10 @@ func (e Submission) CheckChoice() error {
 	return missing
 }
 
-// CheckNotReplaced returns an error if the instructor chooses an upload, such as leader.py, that a later version, such as
-// leader-1.py, has replaced. The later version is graded under the original name, so the choice would seem to work while
-// another file is graded. Only new choices are checked: a choice made before the later version arrived should apply to that
-// version.
+// CheckNotReplaced returns an error if the instructor chooses an upload, such as leader.py, that a later version, such
+// as leader-1.py, has replaced. The later version is graded under the original name, so the choice would seem to work
+// while another file is graded. Only new choices are checked: a choice made before the later version arrived should
+// apply to that version.
 func (e Submission) CheckNotReplaced(choice string) error {
 	name, _, _ := strings.Cut(path.Clean(filepath.ToSlash(choice)), "/")
 	if !slices.Contains(e.LeftOut, name) {
@@ -174,8 +174,8 @@ func (e Submission) WarnOfReplacedUploads(r *assessment.Assessment) {
 	}
 }
 
-// WithFileName replaces the neutral file name in a stored result with the name that the student gave the file. It changes only
-// the result of a file that was handed in alone.
+// WithFileName replaces the neutral file name in a stored result with the name that the student gave the file. It
+// changes only the result of a file that was handed in alone.
 func (e Submission) WithFileName(r result.Result) result.Result {
 	single := e.SingleFileName()
 	switch {

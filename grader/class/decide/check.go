@@ -30,7 +30,8 @@ func (s decider) checkEarlierDecision(request Request, student students.Student)
 	_, hasCommand := s.Store.Commands[student.ID]
 	switch {
 	case request.onlyUndoes() && !hasCommand:
-		return session.RequestError("without an ID, isrgrade decide lists the decisions", "%s has no decision to undo", who)
+		return session.RequestError("without an ID, isrgrade decide lists the decisions",
+			"%s has no decision to undo", who)
 	case request.onlyChangesNote() && !hasCommand:
 		const remedy = "add --accept, --points, --deduct, --late or --program"
 		return session.RequestError(remedy, "%s has no decision whose note could change", who)
@@ -42,7 +43,8 @@ func (s decider) checkEarlierDecision(request Request, student students.Student)
 func checkShard(wanted decision.Adjustment, student students.Student, m manifest.Manifest) error {
 	switch {
 	case hasSubmission(student, m) && !m.Shard.Has(student.ID):
-		return session.RequestError("decide there, or in the merged folder", "%s is in another shard", student.Person().Label())
+		return session.RequestError("decide there, or in the merged folder",
+			"%s is in another shard", student.Person().Label())
 	case m.Shard.Count > 1 && (wanted.Program != "" || wanted.Points != nil && !hasSubmission(student, m)):
 		const problem = "a shard cannot have other programs or rows than the other shards"
 		return session.RequestError("decide it in the merged folder", problem)

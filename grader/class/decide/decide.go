@@ -70,7 +70,9 @@ type decider struct{ *session.Session }
 // nothing has changed. After a *ReportsError, the decision is stored.
 func Record(out string, request Request, tracks report.Tracks) ([]Effect, session.Report, error) {
 	var effects []Effect
-	done, err := session.Edit(out, tracks, func(opened *session.Session, m manifest.Manifest) (manifest.Manifest, error) {
+	done, err := session.Edit(out, tracks, func(
+		opened *session.Session, m manifest.Manifest,
+	) (manifest.Manifest, error) {
 		s := decider{opened}
 		found, err := session.FindStudents(request.IDs, m, s.Store, s.Scope)
 		unknown, ok := errors.AsType[*students.UnknownIDError](err)

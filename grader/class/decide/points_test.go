@@ -39,7 +39,8 @@ func TestABareNumberMayBeOfTheRostersMaximum(t *testing.T) {
 			s.Store.PreviewMax = test.filled
 			request := Request{Adjustment: decision.Adjustment{Points: &test.number}}
 			var got []string
-			err := decider{s}.checkAmbiguity(request, []students.Student{{ID: "1"}}, session.UnitOf(manifest.Manifest{}, s.Store, roster))
+			unit := session.UnitOf(manifest.Manifest{}, s.Store, roster)
+			err := decider{s}.checkAmbiguity(request, []students.Student{{ID: "1"}}, unit)
 			if err != nil {
 				for line := range strings.Lines(err.Error()) {
 					if meaning, found := strings.CutPrefix(strings.TrimSpace(line), "for "); found {

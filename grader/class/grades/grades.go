@@ -50,7 +50,8 @@ type Grades struct {
 // Index returns the summaries of the results and the notices about the class, in the form that
 // [attention.NeedsAttention] takes.
 func (b Grades) Index() attention.Index {
-	index := attention.Index{Roster: cmp.Or(attention.IndexOf(b.Run, b.Store, nil).Roster, b.Roster), OtherCases: b.OtherCases, Notices: b.Notices}
+	roster := cmp.Or(attention.IndexOf(b.Run, b.Store, nil).Roster, b.Roster)
+	index := attention.Index{Roster: roster, OtherCases: b.OtherCases, Notices: b.Notices}
 	index.Summaries = attention.SummarizeAll(b.Results)
 	return index
 }

@@ -46,7 +46,8 @@ func (b Grades) MoodleStudents(live *moodle.ClassState) (map[int64]moodleroute.U
 			}
 		}
 	}
-	absentID := session.AbsentIDFunc(b.Run.Submissions, session.LoadState(b.out).StoredRoster().Listed().Missing(b.Run.Roster))
+	missing := session.LoadState(b.out).StoredRoster().Listed().Missing(b.Run.Roster)
+	absentID := session.AbsentIDFunc(b.Run.Submissions, missing)
 	earlier := mirror.Earlier{Submissions: b.Run.Submissions, Gone: b.Run.Gone, Rows: b.Store.Rows}
 	earlier.RecallNumbers(live)
 	all := map[int64]moodleroute.User{}
@@ -72,7 +73,9 @@ func (b Grades) MoodleStudents(live *moodle.ClassState) (map[int64]moodleroute.U
 }
 
 // ReadMoodle reads the grades of the output folder's assignment from Moodle. The caller must have called [Lock].
-func (b Grades) ReadMoodle(ctx context.Context, client *moodle.Client, tracks report.Tracks) (*moodleroute.Book, error) {
+func (b Grades) ReadMoodle(
+	ctx context.Context, client *moodle.Client, tracks report.Tracks,
+) (*moodleroute.Book, error) {
 	address, err := moodle.ParseAddress(b.Run.Moodle)
 	if err != nil {
 		return nil, err

@@ -38,7 +38,8 @@ func filledSheet(download []byte, filled sheetroute.Result) decision.Sheet {
 	return sheet
 }
 
-// anyFileName replaces the name of a file that lacks rows or columns, since no platform exports such a file under any name.
+// anyFileName replaces the name of a file that lacks rows or columns, since no platform exports such a file under any
+// name.
 const anyFileName = "*"
 
 func namedSheetDigest(file string, text []byte) string {

@@ -33,7 +33,8 @@ func (b *Grades) FindUngraded(except []string) error {
 		return fmt.Errorf("cannot tell whether %s has work that is not graded: %w", b.Run.Folder, err)
 	}
 	b.NewWork = b.ungradedAmong(found.Submissions, b.Run.Folder)
-	if gaps := collect.AddTextSubmissions(found.TextSubmissions, session.LoadState(b.out).StoredRoster(), nil); gaps != nil {
+	roster := session.LoadState(b.out).StoredRoster()
+	if gaps := collect.AddTextSubmissions(found.TextSubmissions, roster, nil); gaps != nil {
 		b.typedNow = gaps.Missing
 	}
 	return nil
@@ -89,7 +90,9 @@ func (b Grades) ungradedAmong(submissions []collect.Submission, folder string) (
 
 // digestIfUngraded returns the digest of a submission's files, and reports whether they are new to the output folder.
 // The argument last is the submission with the same id in the last run, or the zero value.
-func (b Grades) digestIfUngraded(submission collect.Submission, last students.Student) (digest string, isUngraded bool) {
+func (b Grades) digestIfUngraded(
+	submission collect.Submission, last students.Student,
+) (digest string, isUngraded bool) {
 	now := submission.Content()
 	if last.IsAbsent() {
 		return now.Digest, true

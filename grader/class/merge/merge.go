@@ -20,11 +20,11 @@ import (
 // all shards of a class, or copies of a whole output folder. Shards give the same reports as a single run on the whole
 // class would.
 //
-// Each student keeps the result of the newest submission, and no student is removed. The settings and the roster are those of
-// the folder that was graded last. If show is not "", it replaces that folder's setting for how much the reports reveal of
-// hidden cases; a level that reveals their input holds only until the reports are written again.
-// The error is a *refusal.Error if a shard is missing, repeated or unfinished, or if the shards were graded with
-// different settings. It may also be a *session.OtherAssignmentError.
+// Each student keeps the result of the newest submission, and no student is removed. The settings and the roster are
+// those of the folder that was graded last. If show is not "", it replaces that folder's setting for how much the
+// reports reveal of hidden cases; a level that reveals their input holds only until the reports are written again. The
+// error is a *refusal.Error if a shard is missing, repeated or unfinished, or if the shards were graded with different
+// settings. It may also be a *session.OtherAssignmentError.
 func Run(folders []string, out string, show result.Show, tracks report.Tracks) (done session.Report, err error) {
 	var sources []*combine.Source
 	for _, path := range folders {
@@ -61,15 +61,17 @@ func Run(folders []string, out string, show result.Show, tracks report.Tracks) (
 
 // mergeInto opens the output folder of w, and plans how to merge the given classes into it. It writes nothing;
 // [commitMerge] does that.
-func mergeInto(w *folder.Writer, classes []combine.FolderSet, tracks report.Tracks) (*session.Update, *combine.Merger, error) {
+func mergeInto(
+	w *folder.Writer, classes []combine.FolderSet, tracks report.Tracks,
+) (*session.Update, *combine.Merger, error) {
 	first := classes[0][0]
 	track, err := first.Journal.Track()
 	if err != nil {
 		return nil, nil, err
 	}
 	u, err := session.StartUpdate(w, session.Scope{
-		Out: string(w.Folder), Folder: first.Run.Folder, Submissions: collect.FromStored(first.Submissions()), Track: track,
-		Tracks: tracks,
+		Out: string(w.Folder), Folder: first.Run.Folder,
+		Submissions: collect.FromStored(first.Submissions()), Track: track, Tracks: tracks,
 	}, nil)
 	if err != nil {
 		return nil, nil, err
@@ -112,10 +114,13 @@ func checkAssignment(s *session.Session, class combine.FolderSet) error {
 func afterMerge(s *session.Session, merged *combine.Merger) *session.Session {
 	m := merged.Run
 	plan := s.Scope.OfRun(m)
-	plan.Students, plan.SettingsKept = session.LoadState(merged.Settings.Path).StoredRoster(), merged.Settings.Path == plan.Out
+	plan.Students = session.LoadState(merged.Settings.Path).StoredRoster()
+	plan.SettingsKept = merged.Settings.Path == plan.Out
 	plan.Feedback = cmp.Or(pages.Platform(m.Feedback), pages.RememberedFeedback(plan.Out, s.Previous))
 	next := session.New(plan, s.Journal, s.Previous, merged.Store)
-	next.Writer, next.Stamp, next.Arrived = s.Writer, s.Stamp, merged.Arrived
+	next.Writer = s.Writer
+	next.Stamp = s.Stamp
+	next.Arrived = merged.Arrived
 	next.Key = m.Key
 	next.IsMerge = true
 	return next
@@ -135,8 +140,8 @@ func commitMerge(u *session.Update, merged *combine.Merger) (done session.Report
 	if err := errors.Join(s.Writer.Set(folder.Deciding), s.Writer.Set(folder.Unfinished)); err != nil {
 		return session.Report{}, err
 	}
-	// Find the settings that changed by accident by comparing with this folder's last run. The shards may have been graded
-	// into new folders, which know nothing of earlier settings.
+	// Find the settings that changed by accident by comparing with this folder's last run. The shards may have been
+	// graded into new folders, which know nothing of earlier settings.
 	if s.Previous.Values != nil {
 		m.Dropped = manifest.DroppedSettings(s.Previous, manifest.Stated{Values: m.Values, Named: m.Named})
 	}
@@ -183,8 +188,8 @@ func takeResult(u *session.Update, submission collect.Submission, from *combine.
 	if at.Key.CountsIn(s.Key) {
 		s.Keys[submission.ID] = at.Key
 	}
-	// The reports warn when a score has changed with the settings, and need the earlier score for that. Either folder may be
-	// new and lack that score, so look in the output folder first, and then in the source folder.
+	// The reports warn when a score has changed with the settings, and need the earlier score for that. Either folder
+	// may be new and lack that score, so look in the output folder first, and then in the source folder.
 	if err := errors.Join(
 		u.UpdateFilesDigest(submission, at.Key.Content, at.Key.Content),
 		u.RecordEarlierScore(submission, at.Key),
@@ -204,7 +209,8 @@ func takeResult(u *session.Update, submission collect.Submission, from *combine.
 	if before, found := s.Journal.ByID[submission.ID]; found && before.KeyDigest == at.KeyDigest {
 		// Equal keys can have different scores after --regrade, for example if a busy node had caused timeouts.
 		_, old, err := s.Journal.Read(before)
-		if err != nil || at.IsJudgeError || before.Key == at.Key && old.Score() == result.Score() && old.Verdict == result.Verdict {
+		if err != nil || at.IsJudgeError ||
+			before.Key == at.Key && old.Score() == result.Score() && old.Verdict == result.Verdict {
 			return err
 		}
 	}

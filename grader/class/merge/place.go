@@ -11,8 +11,8 @@ import (
 	"isrgrade/internal/textfmt"
 )
 
-// checkMergePlace is like [collect.Listing.CheckPlace], for a merge. The class may have been graded on another machine, so any
-// folder that holds most of the submissions' paths counts as their folder.
+// checkMergePlace is like [collect.Listing.CheckPlace], for a merge. The class may have been graded on another machine,
+// so any folder that holds most of the submissions' paths counts as their folder.
 func checkMergePlace(out string, submissions []students.Student) error {
 	if _, isOutput := collect.OutputFiles(out); isOutput {
 		return nil

@@ -12,8 +12,8 @@ import (
 	"isrgrade/grader/submission"
 )
 
-// CurrentStudents returns the students who belong to the class in this run: one for each submission, and then the students on the
-// roster who have no submission.
+// CurrentStudents returns the students who belong to the class in this run: one for each submission, and then the
+// students on the roster who have no submission.
 func (p Scope) CurrentStudents() []students.Student {
 	submissions := slices.DeleteFunc(slices.Clone(p.Submissions), collect.Submission.IsPlaceholder)
 	return collect.ToStored(append(submissions, p.Students.MissingSubmissions(p.Roster)...))

@@ -26,7 +26,9 @@ func StartUpdate(w *folder.Writer, plan Scope, tellGone func(labels []string)) (
 	}
 	s := New(plan, w.Journal, state.Run, state.Store)
 	s.Writer = w
-	u := &Update{Session: s, EarlierScores: map[string]manifest.EarlierScore{}, LastRunInterrupted: w.Has(folder.Unfinished)}
+	u := &Update{
+		Session: s, EarlierScores: map[string]manifest.EarlierScore{}, LastRunInterrupted: w.Has(folder.Unfinished),
+	}
 	return u, u.checkOutput(tellGone)
 }
 

@@ -22,14 +22,15 @@ import (
 // ReportsError reports that a change is stored in an output folder, but that its reports could not be written.
 type ReportsError struct {
 	Out string
-	// Stored and remedy are parts of the message. stored is its beginning, such as "the results are", and remedy says how to
-	// get the reports written.
+	// Stored and remedy are parts of the message. stored is its beginning, such as "the results are", and remedy says
+	// how to get the reports written.
 	Stored, remedy string
 	Err            error
 }
 
 func (e *ReportsError) Error() string {
-	return fmt.Sprintf("%s stored in %s, but the reports could not be written (%v); correct that, and then %s", e.Stored, e.Out, e.Err, e.remedy)
+	return fmt.Sprintf("%s stored in %s, but the reports could not be written (%v); correct that, and then %s",
+		e.Stored, e.Out, e.Err, e.remedy)
 }
 
 func (e *ReportsError) Unwrap() error { return e.Err }
@@ -133,7 +134,8 @@ func (s *Session) ForReports(m manifest.Manifest) pages.Input {
 	class.Inputs = func(id string) string {
 		at := s.Journal.ByID[id]
 		return digestOf(s.Key.Grader, m.PublicDigests, m.HasSeed(), m.Edition, m.Terms(), at.KeyDigest, at.Offset,
-			collect.ToStored([]collect.Submission{submissions[id]}), s.adjustmentOf(submissions[id]), decisions[id].Outdated())
+			collect.ToStored([]collect.Submission{submissions[id]}), s.adjustmentOf(submissions[id]),
+			decisions[id].Outdated())
 	}
 	return class
 }
@@ -159,9 +161,9 @@ func digestOf(values ...any) string {
 	return journal.HexDigest(string(text))
 }
 
-// FactsAfter returns the decision store as it will be once the reports of the run m are written, that is, with the facts
-// (files, score, warnings) that those reports show of each student. It computes these facts only for the given submissions, so
-// the result is valid only for them.
+// FactsAfter returns the decision store as it will be once the reports of the run m are written, that is, with the
+// facts (files, score, warnings) that those reports show of each student. It computes these facts only for the given
+// submissions, so the result is valid only for them.
 func (s *Session) FactsAfter(m manifest.Manifest, submissions []collect.Submission) (decision.Store, error) {
 	shown, err := s.currentFacts(m, submissions)
 	return s.Store.After(decision.Snapshot{
@@ -173,7 +175,9 @@ func (s *Session) FactsAfter(m manifest.Manifest, submissions []collect.Submissi
 // currentFacts returns, by student id, what the reports of the run m show of the given submissions, and of the students who
 // have a decision but no submission. For a submission without a current result, only Facts.Entries is set, which identifies
 // the student's entries on the list "Needs your attention".
-func (s *Session) currentFacts(m manifest.Manifest, submissions []collect.Submission) (map[string]decision.Facts, error) {
+func (s *Session) currentFacts(
+	m manifest.Manifest, submissions []collect.Submission,
+) (map[string]decision.Facts, error) {
 	all := map[string]decision.Facts{}
 	index := attention.IndexOf(m, s.Store, s.idsOnOtherCases())
 	for _, submission := range submissions {

@@ -86,9 +86,11 @@ func Recover(out string, tracks report.Tracks) error {
 	return err
 }
 
-// Edit locks an output folder, and calls change, which may alter the session's decisions and the description of the last run.
-// It then stores the changes and rewrites the reports.
-func Edit(out string, tracks report.Tracks, change func(*Session, manifest.Manifest) (manifest.Manifest, error)) (done Report, err error) {
+// Edit locks an output folder, and calls change, which may alter the session's decisions and the description of the
+// last run. It then stores the changes and rewrites the reports.
+func Edit(
+	out string, tracks report.Tracks, change func(*Session, manifest.Manifest) (manifest.Manifest, error),
+) (done Report, err error) {
 	if _, err := folder.Folder(out).Manifest(); errors.Is(err, fs.ErrNotExist) && !folder.Folder(out).Has(folder.Unfinished) {
 		return Report{}, RequestError("give the folder that isrgrade batch -o wrote", "%s is not an output folder", out)
 	}

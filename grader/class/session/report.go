@@ -47,8 +47,9 @@ type Report struct {
 	NoFeedback []students.Person
 	// RemovedFeedback is the platform of a FeedbackFile that was deleted because this run writes none, or "".
 	RemovedFeedback pages.Platform
-	// Only merge.Run sets these two lists of messages. KeptByMerge describes each result or setting that the output folder kept,
-	// because the merged folders had an older one. TakenByMerge describes each decision that the merge changed.
+	// Only merge.Run sets these two lists of messages. KeptByMerge describes each result or setting that the output
+	// folder kept, because the merged folders had an older one. TakenByMerge describes each decision that the merge
+	// changed.
 	KeptByMerge, TakenByMerge []string
 	// SameShards is set by merge.Run if no shard has run since the last merge, as happens if their job was canceled.
 	SameShards bool

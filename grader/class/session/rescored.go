@@ -26,8 +26,8 @@ type storedResult struct {
 	SameContent bool // whether the submitted files are still those that were graded
 }
 
-// LastResult returns the latest stored result of a submission, or nil if there is none. The argument content is the digest of
-// the submission's present files.
+// LastResult returns the latest stored result of a submission, or nil if there is none. The argument content is the
+// digest of the submission's present files.
 func (u *Update) LastResult(submission collect.Submission, content string) (*storedResult, error) {
 	s := u.Session
 	at, found := s.Journal.ByID[submission.ID]
@@ -73,7 +73,8 @@ func (u *Update) RecordEarlierScore(submission collect.Submission, key journal.K
 	if err != nil || last == nil || !last.SameContent && !hasOtherChoice {
 		return err
 	}
-	if changed := slices.DeleteFunc(key.Diff(last.key), func(part journal.Part) bool { return !IsSetting(part) }); len(changed) > 0 {
+	changed := slices.DeleteFunc(key.Diff(last.key), func(part journal.Part) bool { return !IsSetting(part) })
+	if len(changed) > 0 {
 		names := s.SettingNames(changed, last.Result)
 		if hasOtherChoice {
 			names = append(names, "program")
@@ -84,8 +85,8 @@ func (u *Update) RecordEarlierScore(submission collect.Submission, key journal.K
 	return nil
 }
 
-// IsSetting reports whether a part of a journal key, which identifies the inputs of a result, is one that the user controls
-// with flags or grading.yaml: the cases, the options or the weights.
+// IsSetting reports whether a part of a journal key, which identifies the inputs of a result, is one that the user
+// controls with flags or grading.yaml: the cases, the options or the weights.
 func IsSetting(part journal.Part) bool {
 	return part == journal.Suite || part == journal.Options || part == journal.Weights
 }
@@ -137,7 +138,9 @@ func (u *Update) rescoredStudents() ([]students.Person, error) {
 
 // withDecisions applies the late rule and the student's decision to a result of the last run, and to one of this
 // run.
-func (u *Update) withDecisions(submission collect.Submission, old, next result.Result) (was, now assessment.Assessment) {
+func (u *Update) withDecisions(
+	submission collect.Submission, old, next result.Result,
+) (was, now assessment.Assessment) {
 	s := u.Session
 	last := s.Store.Commands[submission.ID].Adjustment
 	before := submission.Assess(old)
@@ -149,7 +152,8 @@ func (u *Update) withDecisions(submission collect.Submission, old, next result.R
 
 // SettingNames names the settings in which this run differs from a stored result.
 func (s *Session) SettingNames(changed []journal.Part, stored result.Result) []string {
-	if suite := s.Scope.Grading.Suite; suite != nil && slices.Contains(changed, journal.Weights) { // a merge has no suite
+	// A merge has no suite.
+	if suite := s.Scope.Grading.Suite; suite != nil && slices.Contains(changed, journal.Weights) {
 		if rescored, err := suite.Rescore(stored); err == nil {
 			return reasonsOfChange(changed, stored, rescored)
 		}

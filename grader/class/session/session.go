@@ -24,8 +24,8 @@ import (
 // decide.Record. Each of these functions changes the results or the decisions in the session, and then calls
 // [Session.Publish] to write the reports.
 //
-// Each result is stored with a key, the digests of the submission and of the settings that it was graded with. The result is
-// up to date while that key equals the submission's key in the field keys.
+// Each result is stored with a key, the digests of the submission and of the settings that it was graded with. The
+// result is up to date while that key equals the submission's key in the field keys.
 type Session struct {
 	Scope    Scope // it never changes
 	Folder   folder.Folder
@@ -58,11 +58,13 @@ func New(plan Scope, results *journal.Journal, previous manifest.Manifest, store
 	return s
 }
 
-// SetClass sets the submissions. They differ from the plan's by the instructor's commands, which can choose a program, or
-// give points to a student without a submission.
+// SetClass sets the submissions. They differ from the plan's by the instructor's commands, which can choose a program,
+// or give points to a student without a submission.
 func (s *Session) SetClass(class []collect.Submission) {
 	s.Class = class
-	s.Submissions = slices.DeleteFunc(slices.Clone(class), func(e collect.Submission) bool { return !s.Scope.Shard.Has(e.ID) })
+	s.Submissions = slices.DeleteFunc(slices.Clone(class), func(e collect.Submission) bool {
+		return !s.Scope.Shard.Has(e.ID)
+	})
 }
 
 // HasResult reports whether a submission of this run has an up-to-date result in the journal (the file of
@@ -120,8 +122,8 @@ func exceptionalGroup(onThese, kept []string) []string {
 	return kept
 }
 
-// anyResult returns the first current result of the class. Callers use it for what all results share, such as the maximum
-// score and the list of cases.
+// anyResult returns the first current result of the class. Callers use it for what all results share, such as the
+// maximum score and the list of cases.
 func (s *Session) anyResult() (assessment.Assessment, error) {
 	for _, submission := range s.Submissions {
 		if s.HasResult(submission.ID) {

@@ -147,8 +147,8 @@ func (m *StoredState) Show() result.Show { return m.Previous.Show }
 // Site returns the web site that the last run's pages linked to.
 func (m *StoredState) Site() string { return m.Previous.Site }
 
-// Feedback returns the platform for which the last run wrote FeedbackFile. It returns "" if that run wrote none, or if the
-// file cannot be written for the given submissions, because their file names lack that platform's ids.
+// Feedback returns the platform for which the last run wrote FeedbackFile. It returns "" if that run wrote none, or if
+// the file cannot be written for the given submissions, because their file names lack that platform's ids.
 func (m *StoredState) Feedback(submissions []collect.Submission) pages.Platform {
 	platform := pages.RememberedFeedback(m.out, m.Previous)
 	if pages.CheckFeedback(platform, collect.ToStored(submissions), "") != nil {

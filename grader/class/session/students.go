@@ -11,8 +11,8 @@ import (
 	"isrgrade/grader/class/store/manifest"
 )
 
-// FindStudents resolves names, such as ids or email addresses, to the students of a run, and omits duplicates. Both m and plan
-// describe that run, and facts holds its stored decisions.
+// FindStudents resolves names, such as ids or email addresses, to the students of a run, and omits duplicates. Both m
+// and plan describe that run, and facts holds its stored decisions.
 func FindStudents(names []string, m manifest.Manifest, store decision.Store, plan Scope) ([]students.Student, error) {
 	known := students.NewDirectory(m.Known(store, collect.ToStored(plan.Students.MissingSubmissions(m.Roster))))
 	present := students.NewDirectory(store.Rows.WithKeys(plan.CurrentStudents()))

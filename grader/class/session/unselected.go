@@ -56,7 +56,8 @@ func (p Scope) withUnselected(last manifest.Manifest, store decision.Store, resu
 			p.Roster = withKept(p.Roster, last.Roster, student)
 		}
 	}
-	p.Roster = students.WithDistinctIDs(p.Roster, collect.ToStored(p.Submissions)) // a kept group may have a student's number
+	// A kept group may have a student's number.
+	p.Roster = students.WithDistinctIDs(p.Roster, collect.ToStored(p.Submissions))
 	order := downloadname.IDOrder()
 	slices.SortStableFunc(p.Submissions, func(a, b collect.Submission) int { return order(a.ID, b.ID) })
 	return p, nil

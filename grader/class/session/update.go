@@ -19,16 +19,17 @@ import (
 	"isrgrade/internal/osfile"
 )
 
-// An Update adds results to a session's journal, during batch.Run or merge.Run. It keeps track of how they differ from the results
-// that they replace, for the reports.
+// An Update adds results to a session's journal, during batch.Run or merge.Run. It keeps track of how they differ from
+// the results that they replace, for the reports.
 type Update struct {
 	Session            *Session
 	LastRunInterrupted bool
 	EarlierScores      map[string]manifest.EarlierScore // the score before the settings changed, by id
-	Gone               []students.Student               // submissions that were graded earlier and have left the class's folder
-	olderRoster        string                           // see [Report.OlderRoster]
-	hasSameWorksheet   bool                             // whether the roster is the worksheet of the last run
-	changes            []Change                         // submissions that were graded again
+	// Gone lists the submissions that were graded earlier and have left the class's folder.
+	Gone             []students.Student
+	olderRoster      string   // see [Report.OlderRoster]
+	hasSameWorksheet bool     // whether the roster is the worksheet of the last run
+	changes          []Change // submissions that were graded again
 }
 
 // Observe moves the stored "isrgrade decide" commands and grade sheet rows to the ids that their students have in this
@@ -40,8 +41,8 @@ func (u *Update) Observe() error {
 	return u.observeRoster()
 }
 
-// observeRoster adds to the facts what the roster shows, if it is Moodle's worksheet. It must come before grading, because
-// the worksheet was downloaded before the submissions.
+// observeRoster adds to the facts what the roster shows, if it is Moodle's worksheet. It must come before grading,
+// because the worksheet was downloaded before the submissions.
 func (u *Update) observeRoster() error {
 	s, roster := u.Session, u.Session.Scope.Students
 	if !roster.IsWorksheet() {
@@ -74,8 +75,8 @@ func (u *Update) Record(submission collect.Submission, key journal.Key, r result
 		if err != nil {
 			return err
 		}
-		// If the old or the new result is only the placeholder for a student without a submission, nothing was graded again,
-		// so there is no change to report.
+		// If the old or the new result is only the placeholder for a student without a submission, nothing was graded
+		// again, so there is no change to report.
 		if old.Program == "" || submission.IsPlaceholder() {
 			return s.Journal.Add(submission.ID, key, next)
 		}
@@ -108,16 +109,19 @@ func reasonsOfChange(changed []journal.Part, old, next result.Result) []string {
 	if reflect.DeepEqual(old.OutputPenalty, next.OutputPenalty) {
 		return journal.PartNames(changed)
 	}
-	if slices.EqualFunc(old.Stages, next.Stages, func(a, b result.StageResult) bool { return a.MaxScore == b.MaxScore }) {
-		changed = slices.DeleteFunc(slices.Clone(changed), func(part journal.Part) bool { return part == journal.Weights })
+	samePoints := func(a, b result.StageResult) bool { return a.MaxScore == b.MaxScore }
+	if slices.EqualFunc(old.Stages, next.Stages, samePoints) {
+		changed = slices.DeleteFunc(slices.Clone(changed), func(part journal.Part) bool {
+			return part == journal.Weights
+		})
 	}
 	return append(journal.PartNames(changed), result.OutputPenaltyKey)
 }
 
-// UpdateFilesDigest handles a submission whose files are unchanged but have a new digest, which happens because the digest also
-// depends on the release and on the instructor's choice of program. It stores the new digest with the student's decisions, so
-// that the submission does not look as if it had been handed in again. content is the digest of the files as this release
-// computes it, and digest is the one in the key of the current result.
+// UpdateFilesDigest handles a submission whose files are unchanged but have a new digest, which happens because the
+// digest also depends on the release and on the instructor's choice of program. It stores the new digest with the
+// student's decisions, so that the submission does not look as if it had been handed in again. content is the digest of
+// the files as this release computes it, and digest is the one in the key of the current result.
 func (u *Update) UpdateFilesDigest(submission collect.Submission, content, digest string) error {
 	s := u.Session
 	old := s.Store.Shown[submission.ID].Files
@@ -142,8 +146,8 @@ func (u *Update) hasOtherChoice(submission collect.Submission) bool {
 	return at >= 0 && last[at].Choice != submission.Choice
 }
 
-// differsOnlyInChoice reports whether the instructor's choice of program is all that has changed in a submission since the
-// last run, when it had the given digest.
+// differsOnlyInChoice reports whether the instructor's choice of program is all that has changed in a submission since
+// the last run, when it had the given digest.
 func (u *Update) differsOnlyInChoice(submission collect.Submission, digest string) bool {
 	s := u.Session
 	// A merge cannot read the submitted files.

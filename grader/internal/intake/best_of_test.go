@@ -53,7 +53,9 @@ func TestTheLatestOfManyUploadsIsGradedInAnyOrder(t *testing.T) {
 		}
 		rapid.Check(t, func(r *rapid.T) {
 			listed := rapid.Permutation(items).Draw(r, "order")[:rapid.IntRange(3, 4).Draw(r, "uploads")]
-			latest := slices.MaxFunc(listed, func(a, b dirItem) int { return slices.Index(items, a) - slices.Index(items, b) })
+			latest := slices.MaxFunc(listed, func(a, b dirItem) int {
+				return slices.Index(items, a) - slices.Index(items, b)
+			})
 			found, err := readLayout(folder, listed)
 			if err != nil || len(found.Submissions) != 1 {
 				r.Fatalf("%s: found %q (%v)", platform, describeSubmissions(found.Submissions), err)

@@ -182,7 +182,8 @@ func matchingChoice(all []Candidate, uploads []Upload, choice string) []Candidat
 	}
 	return slices.DeleteFunc(slices.Clone(all), func(c Candidate) bool {
 		upload := uploads[c.Upload]
-		return !strings.Contains("/"+upload.As+"/"+sourceName(c.Name)+"/", "/"+sourceName(choice)+"/") && choice != upload.As && choice != upload.Item
+		return !strings.Contains("/"+upload.As+"/"+sourceName(c.Name)+"/", "/"+sourceName(choice)+"/") &&
+			choice != upload.As && choice != upload.Item
 	})
 }
 

@@ -46,7 +46,8 @@ func (a attempt) doubts() []result.Doubt {
 // for the instructor on each source file in them, such as a header, because the student may have meant to add that file to the
 // graded attempt.
 func (a attempt) sourcesWithoutProgram() []result.Doubt {
-	return a.unusedFiles(func(file string) bool { return toolchain.IsSource(sourceName(file)) }, "was not used: it is in a later attempt, which has no program")
+	isSource := func(file string) bool { return toolchain.IsSource(sourceName(file)) }
+	return a.unusedFiles(isSource, "was not used: it is in a later attempt, which has no program")
 }
 
 // unusedFiles returns a note for the instructor on each file of the attempt for which match returns true, but at most

@@ -108,7 +108,8 @@ func inOtherSources(uploads []Upload, original string, match func([]byte) bool) 
 			return false
 		}
 		text, err := readFileStart(other.Path)
-		return err == nil && bytes.IndexByte(text, 0) < 0 && match([]byte(toolchain.CodeOf(sourceName(other.As), string(text))))
+		return err == nil && bytes.IndexByte(text, 0) < 0 &&
+			match([]byte(toolchain.CodeOf(sourceName(other.As), string(text))))
 	})
 }
 

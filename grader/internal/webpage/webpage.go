@@ -35,8 +35,8 @@ type span struct {
 	IsCode bool
 }
 
-// splitCode splits a sentence into plain text and code, which is enclosed in backticks. If the number of backticks is odd, it
-// returns the whole sentence as plain text.
+// splitCode splits a sentence into plain text and code, which is enclosed in backticks. If the number of backticks is
+// odd, it returns the whole sentence as plain text.
 func splitCode(text string) []span {
 	if strings.Count(text, "`")%2 == 1 {
 		return []span{{Text: text}}

@@ -66,7 +66,8 @@ func pressCountsWhileTheClusterRuns(t *testing.T, b browsertest.Tab, dir string)
 	b.CheckQuiet(t)
 }
 
-// The state above the buttons changes its height with each tick: requests wait and are answered, and the reasons differ.
+// The state above the buttons changes its height with each tick: requests wait and are answered, and the reasons
+// differ.
 func buttonsStayWhileTheClusterRuns(t *testing.T, b browsertest.Tab, dir string) {
 	p := openPlayground(t, b, address(dir, "play.html", "track=produce"))
 	p.do(`setInterval = (callback) => (window.fireTimer = callback, 1e6)`) // the test steps the clock

@@ -60,7 +60,8 @@ func noSecondBranch() Mistake {
 			Trace: "LAG_MAX 500\nMIN_ISR 1\nBROKERS 5@50 6@60\nLOG 0 HW 0\n" +
 				"t=1000 LEADER epoch 1 version 1 replicas 5,6 isr 5,6\nt=1000 APPEND 4 acks 1\n" +
 				"t=1300 FETCH 6@60 offset 2 epoch 1\nt=1400 CHECK\nt=1600 CHECK\nt=1900 CHECK\n",
-			Advice: "a fetch at the leader's LEO; check the test against lastFetchLeaderLEO, or add it if it is missing",
+			Advice: "a fetch at the leader's LEO; check the test against lastFetchLeaderLEO, " +
+				"or add it if it is missing",
 		},
 		Replaces: "CaughtUpTime",
 		Apply: func(r *kafka.Rules) {

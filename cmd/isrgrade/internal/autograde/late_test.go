@@ -22,21 +22,25 @@ func TestGradescopeAppliesTheLateRuleByTheStudentsOwnDate(t *testing.T) {
 		score    float64
 		says     string
 	}{
-		"30 hours late":     {start + `}`, 16, "This submission is 1 day 6 hours late, so the late rule deducts 4 of the 20"},
-		"no own date":       {start + `, "users": [` + user("null") + `]}`, 16, "This submission is 1 day 6"},
-		"an extension":      {start + `, "users": [` + user(`"2027-01-06T08:00:00Z"`) + `]}`, 20, "Accepted"},
-		"that of a partner": {start + `, "users": [` + user("null") + `,` + user(`"2027-01-05T08:00:00Z"`) + `]}`, 18, "6 hours late"},
+		"30 hours late": {start + `}`, 16,
+			"This submission is 1 day 6 hours late, so the late rule deducts 4 of the 20"},
+		"no own date":  {start + `, "users": [` + user("null") + `]}`, 16, "This submission is 1 day 6"},
+		"an extension": {start + `, "users": [` + user(`"2027-01-06T08:00:00Z"`) + `]}`, 20, "Accepted"},
+		"that of a partner": {start + `, "users": [` + user("null") + `,` + user(`"2027-01-05T08:00:00Z"`) + `]}`,
+			18, "6 hours late"},
 		"too late":          {start + `, "users": [` + user(`"2027-01-01T08:00:00Z"`) + `]}`, 0, "activate"},
 		"an unreadable one": {start + `, "users": [` + user(`"soon"`) + `]}`, 20, "The due date cannot be read"},
 		"no due date":       {`{"created_at": "2027-01-05T06:00:00Z"}`, 20, "The due date cannot be read"},
 	} {
 		root := t.TempDir()
-		if err := os.WriteFile(filepath.Join(root, "submission_metadata.json"), []byte(test.metadata), 0o600); err != nil {
+		metadata := filepath.Join(root, "submission_metadata.json")
+		if err := os.WriteFile(metadata, []byte(test.metadata), 0o600); err != nil {
 			t.Fatal(err)
 		}
 		graded := Submission{
 			Result: result.Result{Verdict: result.Accepted, Score: result.Hundred, MaxScore: result.Hundred},
-			Terms:  decision.Terms{Total: 2000, Rule: rule}, Late: GradescopeLateness(filepath.Join(root, "submission")),
+			Terms:  decision.Terms{Total: 2000, Rule: rule},
+			Late:   GradescopeLateness(filepath.Join(root, "submission")),
 		}
 		platform, _ := FindPlatform("gradescope", "hidden", io.Discard)
 		var text strings.Builder

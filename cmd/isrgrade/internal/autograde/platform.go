@@ -67,7 +67,8 @@ func FindPlatform(name, visibility string, log io.Writer) (Platform, error) {
 			if r.Verdict != result.JudgeError { // the job's log is where a student reads what failed
 				// The log disables GitHub's workflow commands until this token appears. The token is random, so that a
 				// program cannot print it and then inject commands through its output.
-				if err := report.WriteGitHub(log, result.Conceal(r, s.Show), report.Options{}, rand.Text()); err != nil {
+				shown := result.Conceal(r, s.Show)
+				if err := report.WriteGitHub(log, shown, report.Options{}, rand.Text()); err != nil {
 					return err
 				}
 			}

@@ -223,7 +223,9 @@ func defaultTitle(folder string, found collect.Listing) string {
 // findSubmissions finds the submissions in a folder or an archive. The argument except lists the
 // instructor's own files, which are skipped when a folder is searched. The caller must call the returned
 // function remove when the submissions are no longer needed.
-func findSubmissions(ctx *cli.Context, folder string, except []string) (found collect.Listing, remove func(), err error) {
+func findSubmissions(
+	ctx *cli.Context, folder string, except []string,
+) (found collect.Listing, remove func(), err error) {
 	if osfile.IsFile(folder) {
 		return collect.FindInArchive(folder)
 	}

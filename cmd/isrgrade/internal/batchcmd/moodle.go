@@ -72,7 +72,9 @@ func updateMirror(c *console.Console, ctx *cli.Context, cfg config.Config, state
 }
 
 // mirrorStudents returns the students as Moodle lists them, which takes the place of any other roster.
-func mirrorStudents(cfg config.Config, state *session.StoredState, found collect.Listing) (s studentRecords, err error) {
+func mirrorStudents(
+	cfg config.Config, state *session.StoredState, found collect.Listing,
+) (s studentRecords, err error) {
 	if cfg.Roster != "" {
 		state.Notes = append(state.Notes, "the students come from Moodle, so the roster "+cfg.Roster+" is not read")
 	}

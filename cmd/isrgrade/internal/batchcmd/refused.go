@@ -36,7 +36,8 @@ func runOrRemember(c *console.Console, ctx *cli.Context) error {
 	if cfg, err := setup.LastConfig(out, session.LoadState(out)); err == nil {
 		own = append(own, cfg.Files()...)
 	}
-	done, err := grades.RememberRefusal(out, grades.Refusal{Folder: folder, Except: own, IsOtherExercise: batch.IsOtherExercise(refusal)}, config.FindTrack)
+	refused := grades.Refusal{Folder: folder, Except: own, IsOtherExercise: batch.IsOtherExercise(refusal)}
+	done, err := grades.RememberRefusal(out, refused, config.FindTrack)
 	if err != nil {
 		c.PrintNotes([]string{"the output folder may not remember the new work in " + folder + ": " + err.Error()})
 	}

@@ -66,7 +66,8 @@ func TestAWholeNameWinsOverAPartOfAnother(t *testing.T) {
 	for range all {
 		all = append(all[1:], all[0])
 		for _, c := range all {
-			if chosen, err := ChooseCases(&defaultTrack().Track, all, []string{c.Name}); err != nil || chosen[0].Name != c.Name {
+			chosen, err := ChooseCases(&defaultTrack().Track, all, []string{c.Name})
+			if err != nil || chosen[0].Name != c.Name {
 				t.Errorf("%s selects %v (%v)", c.Name, chosen, err)
 			}
 		}

@@ -12,7 +12,8 @@ import (
 // If only the weights changed, no program was run again, and the heading must say so.
 func TestChangedWeightsAreNotReportedAsARegrade(t *testing.T) {
 	change := func(why ...string) session.Change {
-		return session.Change{ID: "ada", Before: 100, After: 200, OldVerdict: result.WrongAnswer, NewVerdict: result.WrongAnswer, Why: why,
+		return session.Change{ID: "ada", Before: 100, After: 200, OldVerdict: result.WrongAnswer,
+			NewVerdict: result.WrongAnswer, Why: why,
 			OnlyWeights: len(why) == 1 && why[0] == "weights"}
 	}
 	for _, test := range []struct {
@@ -20,8 +21,10 @@ func TestChangedWeightsAreNotReportedAsARegrade(t *testing.T) {
 		changes []session.Change
 		first   string
 	}{
-		{"weights alone", []session.Change{change("weights"), change("weights")}, "points recalculated without running any program, old -> new score"},
-		{"another program", []session.Change{change("weights"), change("program", "weights")}, "graded again, old -> new score"},
+		{"weights alone", []session.Change{change("weights"), change("weights")},
+			"points recalculated without running any program, old -> new score"},
+		{"another program", []session.Change{change("weights"), change("program", "weights")},
+			"graded again, old -> new score"},
 		{"asked for", []session.Change{change()}, "graded again, old -> new score"},
 	} {
 		var out strings.Builder

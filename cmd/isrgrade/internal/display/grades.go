@@ -150,8 +150,9 @@ func writeMoodleNotes(out io.Writer, filled sheetroute.Result, book grades.Grade
 		fmt.Fprintln(out, "Their cells stay empty, because each uploaded grade can cost a student an attempt.")
 	}
 	for _, d := range filled.UsedAttempts {
-		const text = "warning: %s has a reopened attempt. If Moodle grants attempts automatically, this grade uses it " +
-			"up, and a late penalty in Moodle may take it for late work; to avoid both, type the grade into the gradebook.\n"
+		const text = "warning: %s has a reopened attempt. If Moodle grants attempts automatically, this grade " +
+			"uses it up, and a late penalty in Moodle may take it for late work; " +
+			"to avoid both, type the grade into the gradebook.\n"
 		fmt.Fprintf(out, text, textfmt.Visible(d.Student))
 	}
 	for _, d := range filled.LateDeductions {

@@ -172,8 +172,8 @@ const removeLateRule = "switch that off, or remove the key late from grading.yam
 func (l differenceList) warnOfPenalty() {
 	if late := l.report.MayLoseTwice; late != nil {
 		l.line("warning: the late rule has deducted points from %s.", textfmt.FirstFew(late, maxNamedStudents))
-		l.line("  A late penalty in Moodle would come on top of that, and isrgrade cannot see one. If there is one, %s.",
-			removeLateRule)
+		l.line("  A late penalty in Moodle would come on top of that, and isrgrade cannot see one. "+
+			"If there is one, %s.", removeLateRule)
 	}
 }
 
@@ -253,7 +253,8 @@ func (l differenceList) countOpen(items []gradeplan.Item) {
 	isMarked := func(it gradeplan.Item) bool { return it.Write != nil && it.HasOpenEntry }
 	count := len(lists.Filter(items, isMarked))
 	if count > 0 && l.book.Folder() != "" {
-		l.line("%s your attention; to see why, run: %s", textfmt.Plural(count, "of these grades needs", "of these grades need"),
+		l.line("%s your attention; to see why, run: %s",
+			textfmt.Plural(count, "of these grades needs", "of these grades need"),
 			suggest.Command("decide %s", l.book.Folder()))
 	}
 }

@@ -48,7 +48,8 @@ type Request struct {
 	// Only check has the rest.
 	Selection    *grader.Suite // the cases of --case and --stage; nil without these flags
 	OtherDialect func() (submission.OtherDialect, error)
-	IsGrade      bool // the report of a local check may serve as a grade, so its runs are confirmed as those of Batch are
+	// IsGrade is set if the report of a local check may serve as a grade, so its runs are confirmed like Batch's.
+	IsGrade bool
 
 	RunsAll, FailFast, Verbose, ShowFix, AllowEdits, DiffOnly bool
 }

@@ -28,7 +28,8 @@ func (it *Item) hasScoreInEarlierAttempt() bool {
 	if earlier == nil || it.IsReplaced {
 		return false
 	}
-	return it.scoreIs(uploaded.Base{*earlier}) || len(it.Results) == 0 && it.Status.HidesEarlierAttempt && earlier.IsZero()
+	return it.scoreIs(uploaded.Base{*earlier}) ||
+		len(it.Results) == 0 && it.Status.HidesEarlierAttempt && earlier.IsZero()
 }
 
 // keepsEarlierGrade reports whether a student without a score is left with the grade of an earlier attempt, as after a

@@ -67,7 +67,8 @@ func (p *planner) compare(it *Item, isNewlyAccepted bool) {
 		d.AgreeingScore = p.agreeingScore(it)
 	}
 	it.Outcome = p.classify(it, agrees)
-	it.MayLoseTwice = p.Features.HidesPenalty && it.Write != nil && len(it.Scored) == 1 && it.Scored[0].LateDeduction() > 0
+	it.MayLoseTwice = p.Features.HidesPenalty && it.Write != nil &&
+		len(it.Scored) == 1 && it.Scored[0].LateDeduction() > 0
 	if p.Features.HidesPenalty && d.LateDeduction == 0 {
 		if deduction := p.deductionIfLate(it); deduction > p.history.LateWarnings[it.ID()] {
 			it.PenaltyWarning = deduction

@@ -39,7 +39,8 @@ func TestTheNewestAttemptOfClassroom50CountsInAnyOrder(t *testing.T) {
 func TestRowsThatAreNotKnownToBeAttemptsAreRefused(t *testing.T) {
 	for situation, text := range map[string]string{
 		"a spreadsheet has changed the dates": scoresHeader + "ada,,,,5,1/4/27,a,\nada,,,,5,1/7/27,b,\n",
-		"another table with times":            "username,datetime\nada,2027-01-04T10:00:00Z\nada,2027-01-07T10:00:00Z\n",
+		"another table with times": "username,datetime\nada,2027-01-04T10:00:00Z\n" +
+			"ada,2027-01-07T10:00:00Z\n",
 	} {
 		if _, problem := FromCSV([]byte(text)); !strings.Contains(fmt.Sprint(problem), "also appears on line 2") {
 			t.Errorf("%s: the error is %v", situation, problem)

@@ -12,8 +12,8 @@ import (
 // without a submission shows whether a date has passed, and it does not if the row has a grade, or if the assignment
 // has a marking workflow. See col_status in mod/assign/gradingtable.php.
 
-// readDueDates sets the due date and the group of each student's [gradeplan.Status]. A worksheet has a column of due dates only if
-// some student or group has an override. The date of the majority then counts as that of the class.
+// readDueDates sets the due date and the group of each student's [gradeplan.Status]. A worksheet has a column of due
+// dates only if some student or group has an override. The date of the majority then counts as that of the class.
 func (l *List) readDueDates() {
 	counts := map[string]int{}
 	states := map[string]gradeplan.DueState{} // by the text of the date

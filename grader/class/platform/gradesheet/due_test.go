@@ -28,12 +28,14 @@ func TestWhatAWorksheetShowsOfTheDueDates(t *testing.T) {
 		{"a row has no date", [3][3]string{{overdue}, {overdue, usual}, {overdue, usual}}, "?pp"},
 		{"there may be no due date", [3][3]string{{none}, {none}, {"Submitted for grading"}}, "???"},
 		{"a marking workflow", [3][3]string{{unmarked}, {unmarked + extension}, {unmarked}}, "???"},
-		{"submissions are locked", [3][3]string{{"No submission - Locked - Overdue by: 1 day"}, {graded}, {graded}}, "ppp"},
+		{"submissions are locked", [3][3]string{{"No submission - Locked - Overdue by: 1 day"}, {graded}, {graded}},
+			"ppp"},
 		{"extensions", [3][3]string{{extended}, {ended}, {overdue}}, "app"},
 		{"an extension says nothing of the class", [3][3]string{{ended}, {graded}, {graded}}, "p??"},
 		{"the date of the class is the later one", [3][3]string{{ended}, {none}, {none}}, "???"},
 		{"graded before or after the extension ended", [3][3]string{
-			{graded + extension, "", "7 January 2027, 9:00"}, {graded + extension, "", "9 January 2027, 9:00"}, {overdue},
+			{graded + extension, "", "7 January 2027, 9:00"}, {graded + extension, "", "9 January 2027, 9:00"},
+			{overdue},
 		}, "?pp"},
 	} {
 		text := "Identifier,Status,Due date,Grade,Maximum Grade,Last modified (grade)\n"
@@ -108,7 +110,8 @@ func TestTheStatusAndTheNamesAreToldFromSimilarColumns(t *testing.T) {
 		if test.header == "" {
 			text = strings.ReplaceAll(text, ",,", ",")
 		}
-		if got := read(t, text).Students[0]; got.Name != test.name || got.Status.Late.String() != test.late || got.Status.IsReopened {
+		got := read(t, text).Students[0]
+		if got.Name != test.name || got.Status.Late.String() != test.late || got.Status.IsReopened {
 			t.Errorf("%s: got %+v", test.situation, got)
 		}
 	}

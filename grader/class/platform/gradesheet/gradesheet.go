@@ -40,7 +40,8 @@ type StudentRow struct {
 	Identifier  string           // the cell in the column titled "Identifier"
 	IsTest      bool             // the account that Canvas adds when an instructor opens the Student View
 	Status      gradeplan.Status // a sheet other than Moodle's worksheet has at most the lateness
-	// Status.Late is about the version of the work that Gradescope's SubmissionID, or Classroom 50's link to a Commit, names.
+	// Status.Late is about the version of the work that Gradescope's SubmissionID, or Classroom 50's link to a Commit,
+	// names.
 	SubmissionID, Commit string
 	// The remaining fields come from Moodle's grading worksheet.
 	Modified     string // the date of the submission's last change; "-" without a submission

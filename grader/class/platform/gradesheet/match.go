@@ -231,7 +231,8 @@ func (l *List) PossibleAuthors(s Author) []int {
 // uses the last one that contains the name.
 func (l *List) groupMembers(group string) []int {
 	for _, at := range slices.Backward(l.columns.groups) {
-		if found := l.studentsWhere(func(student StudentRow) bool { return sameGroup(group, student.Row.Text(at)) }); found != nil {
+		inGroup := func(student StudentRow) bool { return sameGroup(group, student.Row.Text(at)) }
+		if found := l.studentsWhere(inGroup); found != nil {
 			return found
 		}
 	}
@@ -286,7 +287,8 @@ func (m Matcher) brightspace(s Author, name string) Match {
 	if len(match.Students) > 0 {
 		return match
 	}
-	switch named := m.list.studentsWhere(func(student StudentRow) bool { return sameName(name, student.Name) }); len(named) {
+	hasName := func(student StudentRow) bool { return sameName(name, student.Name) }
+	switch named := m.list.studentsWhere(hasName); len(named) {
 	case 0:
 		return match
 	case 1:

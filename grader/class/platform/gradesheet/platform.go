@@ -30,8 +30,9 @@ func (l *List) IsFeedbackColumn(at int) bool {
 // every language, its last column has the Unix time of the download.
 func (l *List) IsMoodleGradebook() bool {
 	last := len(l.Header.Cells) - 1
-	return len(l.Students) > 0 && !l.IsIDColumn(last) && !slices.ContainsFunc(l.Students, func(student StudentRow) bool {
-		cell := student.Row.Text(last)
-		return len(cell) != 10 || cell[0] != '1' || strings.Trim(cell, "0123456789") != ""
-	})
+	return len(l.Students) > 0 && !l.IsIDColumn(last) &&
+		!slices.ContainsFunc(l.Students, func(student StudentRow) bool {
+			cell := student.Row.Text(last)
+			return len(cell) != 10 || cell[0] != '1' || strings.Trim(cell, "0123456789") != ""
+		})
 }

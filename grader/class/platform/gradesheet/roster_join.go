@@ -139,8 +139,8 @@ func (r *Roster) withoutZero(
 	return people
 }
 
-// latenessOfVersion returns what a row of the roster says about the lateness of a submission. That is nothing if the row names
-// another version of the work.
+// latenessOfVersion returns what a row of the roster says about the lateness of a submission. That is nothing if the
+// row names another version of the work.
 func latenessOfVersion(row StudentRow, submission students.Student) late.Lateness {
 	number, isOfGradescope := strings.CutPrefix(path.Base(submission.Program), "submission_")
 	isOtherUpload := isOfGradescope && row.SubmissionID != "" && row.SubmissionID != number
@@ -162,7 +162,9 @@ func rosterQuery(e students.Student, author students.Member) Author {
 // fillNames fills in a submission's names from the roster and, for a Moodle group, its members. It returns
 // the roster indices of the authors that it found, the authors that it did not find, and the reason
 // they were not found, if known.
-func (r *Roster) fillNames(matcher Matcher, entry *students.Student) (known []int, unknown []students.Member, why string) {
+func (r *Roster) fillNames(
+	matcher Matcher, entry *students.Student,
+) (known []int, unknown []students.Member, why string) {
 	var people []students.Member
 	var inRoster late.Lateness
 	group := false
@@ -179,7 +181,8 @@ func (r *Roster) fillNames(matcher Matcher, entry *students.Student) (known []in
 			student, person := r.list.Students[at], r.person(at)
 			inRoster = inRoster.With(latenessOfVersion(student, *entry))
 			entry.Keys = lists.AppendNew(entry.Keys, student.Keys...) // ids, logins and email addresses
-			people = append(people, students.Member{ID: person.ID, Name: cmp.Or(person.Name, author.Name), Email: student.Email})
+			fullName := cmp.Or(person.Name, author.Name)
+			people = append(people, students.Member{ID: person.ID, Name: fullName, Email: student.Email})
 		}
 	}
 	if !entry.Late.IsKnown || inRoster.IsLate() { // A download at most marks late work, and a roster may say how late.

@@ -177,7 +177,8 @@ func (w *Worksheet) findForeignStatus(rows []table.Row) {
 			state, _, _ := strings.Cut(text, statusSeparator)
 			return state == "" || strings.ContainsAny(state, "0123456789")
 		}
-		if !anyCell(rows, at, isOther) && anyCell(rows, at, func(text string) bool { return latenessOf(text).IsLate() }) {
+		saysLate := func(text string) bool { return latenessOf(text).IsLate() }
+		if !anyCell(rows, at, isOther) && anyCell(rows, at, saysLate) {
 			w.foreignStatusColumn = at
 		}
 	}

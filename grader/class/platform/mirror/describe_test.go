@@ -36,7 +36,8 @@ func TestWhatIsSaidOfAStudent(t *testing.T) {
 	}
 	lateWork := work("submitted", 2*time.Hour, 1)
 	graded := func(s moodle.SubmissionRecord) []students.Student {
-		return []students.Student{{ID: "9", Late: late.FromCell("1 hour late"), Version: students.Version{Moodle: s.Version()}}}
+		version := students.Version{Moodle: s.Version()}
+		return []students.Student{{ID: "9", Late: late.FromCell("1 hour late"), Version: version}}
 	}
 	own := func(afterDue time.Duration) map[int64]time.Time { return map[int64]time.Time{5: due.Add(afterDue)} }
 	for name, c := range map[string]struct {
@@ -65,7 +66,9 @@ func TestWhatIsSaidOfAStudent(t *testing.T) {
 			facts{isMissing: true, note: "handed in more than 128 MiB, which is not downloaded"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			class := &moodle.ClassState{DueDate: due, Students: []moodle.Participant{{UserID: 5, Number: 9, Work: c.work}}}
+			class := &moodle.ClassState{
+				DueDate: due, Students: []moodle.Participant{{UserID: 5, Number: 9, Work: c.work}},
+			}
 			class.Students[0].Submitted, class.Students[0].IsSuspended = moodle.No, moodle.No
 			d := reading{class, c.due, due.Add(24 * time.Hour)}.describe(Earlier{Submissions: c.earlier})
 			got := facts{isDraft: d.Gaps.Drafts != nil, noZero: d.Gaps.WithoutZero != nil}

@@ -54,7 +54,9 @@ func TestWhatCountsAsWorkAndHowLateItIs(t *testing.T) {
 func TestTheWorkIsTheNewestAttemptThatIsNotEmpty(t *testing.T) {
 	attempt := func(number int, plugins string) Attempt { return Attempt{Submission: submissionOf(t, number, plugins)} }
 	// The order of the previous attempts must not matter.
-	status := SubmissionStatus{Newest: attempt(2, noWork), Previous: []Attempt{attempt(1, withFile), attempt(0, withFile)}}
+	status := SubmissionStatus{
+		Newest: attempt(2, noWork), Previous: []Attempt{attempt(1, withFile), attempt(0, withFile)},
+	}
 	if got := status.Work().Submission.Attempt; got != 1 {
 		t.Errorf("got the attempt %d, want 1", got)
 	}

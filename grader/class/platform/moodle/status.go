@@ -23,8 +23,8 @@ func (a Attempt) Comment() Text { return a.FeedbackPlugins.text("comments") }
 // IsAnnotated reports whether a teacher has annotated the submission as a PDF file.
 func (a Attempt) IsAnnotated() bool { return a.FeedbackPlugins.filesOf("editpdf", "download") != nil }
 
-// A SubmissionStatus is all that Moodle tells about one student's attempts. Moodle leaves out the grade and feedback of the
-// newest attempt while the student cannot see them, as before a marking workflow has released them.
+// A SubmissionStatus is all that Moodle tells about one student's attempts. Moodle leaves out the grade and feedback of
+// the newest attempt while the student cannot see them, as before a marking workflow has released them.
 type SubmissionStatus struct {
 	Newest        Attempt // of the group, in a group's assignment
 	Previous      []Attempt

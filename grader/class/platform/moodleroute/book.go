@@ -73,7 +73,9 @@ func (b *Book) readClass(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	b.Live, b.students, b.grades = live, nil, map[int64]moodle.Grade{}
+	b.Live = live
+	b.students = nil
+	b.grades = map[int64]moodle.Grade{}
 	b.addGrades(grades)
 	var q moodle.Query
 	for _, participant := range live.Students {

@@ -148,7 +148,8 @@ func (b *Book) pageAlone(r *Result, w Write) Write {
 		return w
 	}
 	w = b.withPage(r, w)
-	if w.Page != nil && w.attempt == s.Newest.Attempt && attemptRules(b.Live.Assignment).Opens(w.attempt, *it.Grade.Points) {
+	if w.Page != nil && w.attempt == s.Newest.Attempt &&
+		attemptRules(b.Live.Assignment).Opens(w.attempt, *it.Grade.Points) {
 		r.Unsent = addNote(r.Unsent, PageWouldReopen, s.label())
 		w.Page = nil
 	}

@@ -93,7 +93,9 @@ func (s *sender) sendInOrder(ctx context.Context, w Write) error {
 	if isDone, err := s.send(ctx, w); !isDone {
 		return err
 	}
-	w.Grade, w.Page, w.OpensAttempt = nil, page, false
+	w.Grade = nil
+	w.Page = page
+	w.OpensAttempt = false
 	w.bases = s.basesOf(w.students)
 	w.Items = slices.Clone(w.Items)
 	for i := range w.Items {

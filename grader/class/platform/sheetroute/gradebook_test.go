@@ -59,7 +59,8 @@ func TestOnlyTheCellsOfTheColumnChange(t *testing.T) {
 	if string(filling.Text) != want {
 		t.Errorf("the sheet is\n%q\nwant\n%q", filling.Text, want)
 	}
-	if filling.Same != 1 || len(filling.Changes) != 1 || filling.Changes[0] != (Change{3, "501", "name of 501", "", "87.5", false}) {
+	if filling.Same != 1 || len(filling.Changes) != 1 ||
+		filling.Changes[0] != (Change{3, "501", "name of 501", "", "87.5", false}) {
 		t.Errorf("Changes = %+v, Same = %d; want one of each", filling.Changes, filling.Same)
 	}
 	if !slices.Equal(unknownIn(filling), []string{"name of 777 (777)"}) ||

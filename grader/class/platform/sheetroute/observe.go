@@ -69,8 +69,9 @@ func (c *column) snapshot(student gradesheet.StudentRow, digest string) uploaded
 	return uploaded.Snapshot{
 		Sheet: digest, Participant: student.ParticipantNumber(), Group: strings.Join(c.list.GroupCells(student), ""),
 		Submitted: student.Modified, Graded: student.GradeDate,
-		IsReopened: student.Status.IsReopened, IsEmpty: student.Status.Work == gradeplan.NoWork, IsHandedIn: student.Status.IsHandedIn(),
-		Cell: c.grade(student.Row.Text(c.list.Worksheet.GradeColumn)),
+		IsReopened: student.Status.IsReopened, IsEmpty: student.Status.Work == gradeplan.NoWork,
+		IsHandedIn: student.Status.IsHandedIn(),
+		Cell:       c.grade(student.Row.Text(c.list.Worksheet.GradeColumn)),
 	}
 }
 

@@ -84,7 +84,9 @@ func TestOverriddenPointsAreFilledAfterAJudgeError(t *testing.T) {
 }
 
 func TestOnlyStudentsWhoHandedInNothingGetAZero(t *testing.T) {
-	const moodle = "Identifier,Full name,Status,Grade,Maximum grade\nParticipant 1,Ann Ash,No submission - 1 day,,100\nParticipant 2,Bo Birch,No submission - 1 day,,100\nParticipant 3,Cy Dale,No submission - 1 day,,100\n"
+	const moodle = "Identifier,Full name,Status,Grade,Maximum grade\n" +
+		"Participant 1,Ann Ash,No submission - 1 day,,100\nParticipant 2,Bo Birch,No submission - 1 day,,100\n" +
+		"Participant 3,Cy Dale,No submission - 1 day,,100\n"
 	const canvas = "Student,ID,SIS User ID,HW (1)\n\"Ash, Ann\",1,,\n\"Birch, Bo\",2,,\n"
 	type results = []assessment.Assessment
 	for _, test := range []struct {
@@ -108,7 +110,9 @@ func TestOnlyStudentsWhoHandedInNothingGetAZero(t *testing.T) {
 			"not graded yet", moodle, nil, Options{Ungraded: studentsOf(fromMoodle("Bo Birch", "2", 0))},
 			[]string{"Ann Ash", "Cy Dale"},
 		},
-		{"submitted after the download", strings.Replace(moodle, "No submission - 1 day", "Submitted for grading - 1 day late", 1), nil, Options{}, []string{"Bo Birch", "Cy Dale"}},
+		{"submitted after the download",
+			strings.Replace(moodle, "No submission - 1 day", "Submitted for grading - 1 day late", 1),
+			nil, Options{}, []string{"Bo Birch", "Cy Dale"}},
 		{"graded by hand, or excused", strings.Replace(strings.Replace(moodle, ",,", ",80,", 1), ",,", ",EX,", 1), nil, Options{}, []string{"Cy Dale"}},
 		{"Canvas's test student", canvas + "\"Student, Test\",3,,\n", nil, Options{}, []string{"Ash, Ann", "Birch, Bo"}},
 		{"a real student of that name", canvas + "\"Student, Test\",3,S3,\n", nil, Options{}, []string{"Ash, Ann", "Birch, Bo", "Student, Test"}},

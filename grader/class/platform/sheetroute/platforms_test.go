@@ -80,8 +80,10 @@ func TestAStudentInTwoSectionsIsNotFilled(t *testing.T) {
 func TestOnlyAStatusThatMeansNoSubmissionAllowsAZero(t *testing.T) {
 	for why, statuses := range map[string][]string{
 		"": {
-			"Keine Abgabe - 3 Tage", "Sin entrega - 3 días", "Pas de travail remis - 3 jours", "Não submetido - 3 dias",
-			"Нет ответа на задание - 3 дн.", "No submission - Assignment is overdue by: 3 days", "No s’ha tramès – 3 dies",
+			"Keine Abgabe - 3 Tage", "Sin entrega - 3 días", "Pas de travail remis - 3 jours",
+			"Não submetido - 3 dias",
+			"Нет ответа на задание - 3 дн.", "No submission - Assignment is overdue by: 3 days",
+			"No s’ha tramès – 3 dies",
 			"No submission\nAssignment is overdue by: 3 days",
 		},
 		"does not show that the due date has passed": {"No submission", "No submission - ", "No s'ha tramès"},
@@ -105,7 +107,8 @@ func TestOnlyAStatusThatMeansNoSubmissionAllowsAZero(t *testing.T) {
 }
 
 func TestTheStatusIsFoundByItsTitleAfterTheColumnsWereMoved(t *testing.T) {
-	const sheet = "ID,Bewertung,Bestwertung,Status\nTeilnehmer/in5,,100,Keine Abgabe - 3 Tage\nTeilnehmer/in6,,100,Erneut geöffnet\n"
+	const sheet = "ID,Bewertung,Bestwertung,Status\n" +
+		"Teilnehmer/in5,,100,Keine Abgabe - 3 Tage\nTeilnehmer/in6,,100,Erneut geöffnet\n"
 	want := strings.Replace(sheet, ",,", ",0.000001,", 1)
 	if got := fillWith(t, sheet, Options{ZeroMissing: true}).Text; string(got) != want {
 		t.Errorf("the sheet is %q; want %q", got, want)

@@ -21,7 +21,8 @@ const monday, friday = "2 March 2026, 21:00", "6 March 2026, 21:07"
 
 const (
 	plainSheet = "id,name,Grade,Section,email\n5,Ann Ash,,Tuesday,ann@x.org\n"
-	inMoodle   = "Identifier,Full name,Grade,Status,Maximum Grade\nParticipant 5,Ann Ash,,No submission - 1 day,100.00\n"
+	inMoodle   = "Identifier,Full name,Grade,Status,Maximum Grade\n" +
+		"Participant 5,Ann Ash,,No submission - 1 day,100.00\n"
 )
 
 // A situation holds the inputs of one fill or verify. The zero value is the first fill of plainSheet, in which Ann's

@@ -29,11 +29,12 @@ type document struct {
 	DecidedLate   late.Lateness  `json:"decided_lateness,omitzero"`
 	Steps         Steps          `json:"steps,omitempty"`
 	ScoreIfLatest *result.Points `json:"score_if_latest,omitempty"`
-	Score         *result.Points `json:"score,omitempty"`        // hides the result's; nil without [Assessment.HasScore]
-	GradedScore   *result.Points `json:"graded_score,omitempty"` // the measured score, if there is a final one
-	Override      string         `json:"override,omitempty"`
-	PointsSet     bool           `json:"points_set,omitempty"`
-	Reviewed      bool           `json:"reviewed,omitempty"`
+	// Score hides the result's. It is nil without [Assessment.HasScore].
+	Score       *result.Points `json:"score,omitempty"`
+	GradedScore *result.Points `json:"graded_score,omitempty"` // the measured score, if there is a final one
+	Override    string         `json:"override,omitempty"`
+	PointsSet   bool           `json:"points_set,omitempty"`
+	Reviewed    bool           `json:"reviewed,omitempty"`
 }
 
 // firstKeys is the order in which a document begins. It puts each key of the class beside the result's related keys.

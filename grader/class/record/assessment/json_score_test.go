@@ -18,7 +18,9 @@ func TestJSONHasNoScoreThatNobodyMeasuredOrSet(t *testing.T) {
 		"a judge error":                 {result.JudgeError, nil, false, false},
 		"a judge error with points set": {result.JudgeError, new(result.Points(0)), true, false},
 	} {
-		a := Assessment{Schema: result.Schema, Verdict: test.verdict, FinalScore: test.final, PointsSet: test.final != nil}
+		a := Assessment{
+			Schema: result.Schema, Verdict: test.verdict, FinalScore: test.final, PointsSet: test.final != nil,
+		}
 		text, err := json.Marshal(a)
 		var keys map[string]any
 		var read Assessment

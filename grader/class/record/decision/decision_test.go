@@ -98,13 +98,19 @@ func TestADecisionAppliesAndIsListedIfItsFactsChange(t *testing.T) {
 		settled, listed string
 	}{
 		{"it settles the entries that it was made for", Decision{Deduct: points("10"), Now: seen}, "flaky late", ""},
-		{"and no later one", Decision{Now: with(func(f *Facts) { f.Entries = []string{"flaky", "zero"} })}, "flaky late", ""},
-		{"a deduction applies to new files", Decision{Deduct: points("10"), Now: resubmitted}, "", "the files have changed; the program now earns 100 instead of 80"},
+		{"and no later one", Decision{Now: with(func(f *Facts) { f.Entries = []string{"flaky", "zero"} })},
+			"flaky late", ""},
+		{"a deduction applies to new files", Decision{Deduct: points("10"), Now: resubmitted},
+			"", "the files have changed; the program now earns 100 instead of 80"},
 		{"so do points", Decision{Points: points("0"), Now: resubmitted}, "", "the files have changed"},
 		{"points need no submission", Decision{Points: points("5")}, "", "the submission has left the folder"},
-		{"a deduction needs a score", Decision{Deduct: points("5"), Now: with(func(f *Facts) { f.Score = "judge_error" })}, "", "the grader now fails on it"},
-		{"an extension is news", Decision{Now: with(func(f *Facts) { f.Late = late.By(0) })}, "flaky", "the work is no longer late"},
-		{"so is an entry that has ended", Decision{Now: with(func(f *Facts) { f.Entries = nil })}, "flaky late", `the entry "flaky" no longer applies`},
+		{"a deduction needs a score",
+			Decision{Deduct: points("5"), Now: with(func(f *Facts) { f.Score = "judge_error" })},
+			"", "the grader now fails on it"},
+		{"an extension is news", Decision{Now: with(func(f *Facts) { f.Late = late.By(0) })},
+			"flaky", "the work is no longer late"},
+		{"so is an entry that has ended", Decision{Now: with(func(f *Facts) { f.Entries = nil })},
+			"flaky late", `the entry "flaky" no longer applies`},
 		{"the choice of a program expects a change", Decision{Pending: true, Now: resubmitted}, "flaky late", ""},
 	} {
 		test.decision.Seen = seen
@@ -112,7 +118,8 @@ func TestADecisionAppliesAndIsListedIfItsFactsChange(t *testing.T) {
 		for _, entry := range outcome.Listed {
 			listed += entry.Text
 		}
-		if strings.Join(outcome.Settled, " ") != test.settled || !strings.Contains(listed, test.listed) || (listed == "") != (test.listed == "") {
+		if strings.Join(outcome.Settled, " ") != test.settled || !strings.Contains(listed, test.listed) ||
+			(listed == "") != (test.listed == "") {
 			t.Errorf("%s: it settles %q, and it lists %q", test.rule, outcome.Settled, listed)
 		}
 	}
@@ -128,7 +135,8 @@ func TestOnlyAcceptingSettlesWhatMayCostAGrade(t *testing.T) {
 	}{
 		{"accepting settles it", 2, Facts{Files: "a"}, true, true},
 		{"points do not", 1, Facts{Files: "a"}, false, false},
-		{"nor does accepting late work of another section", 2, Facts{Files: "a", Late: late.FromCell("late")}, true, false},
+		{"nor does accepting late work of another section", 2,
+			Facts{Files: "a", Late: late.FromCell("late")}, true, false},
 		{"or a zero", 2, Facts{Files: "a", Entries: []string{"zero"}}, true, false},
 		{"one student is no section", 1, Facts{Files: "a", Entries: []string{"zero"}}, true, true},
 		{"a student without files loses nothing", 2, Facts{Entries: []string{"no submission"}}, true, true},

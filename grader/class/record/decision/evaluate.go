@@ -170,8 +170,8 @@ func draftChange(seen, now bool) []string {
 }
 
 // removedEntries returns a phrase for each entry that the student had when the decision was made, and no longer has. It skips
-// the entry about a draft, which draftChange reports. It also skips each key that has a detail (see [Entry.Key]), because
-// such an entry ends when the decision or the files change, and that change is already reported.
+// the entry about a draft, which draftChange reports. It also skips each key that has a detail (see [Entry.Key]),
+// because such an entry ends when the decision or the files change, and that change is already reported.
 func removedEntries(seen, now Facts) []string {
 	var changes []string
 	for _, key := range seen.Entries {

@@ -83,7 +83,8 @@ func TestAStatusThatTheInstructorSawInASheetIsNoNews(t *testing.T) {
 		},
 		{"no sheet was read", Facts{}, Status{Draft: true}, ""},
 		{"the sheet showed no draft", Facts{InSheet: &Status{}}, Status{Draft: true}, ""},
-		{"the work is only late", Facts{InSheet: &Status{Late: late.FromCell("late")}}, Status{Late: late.FromCell("late")}, ""},
+		{"the work is only late", Facts{InSheet: &Status{Late: late.FromCell("late")}},
+			Status{Late: late.FromCell("late")}, ""},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			if got := strings.Join(test.seen.WithKnownStatus(test.now).Entries, ","); got != test.want {

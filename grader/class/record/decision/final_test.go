@@ -27,18 +27,24 @@ func TestTheStepsToTheFinalScore(t *testing.T) {
 		"a second later":           {usual, late.By(15*minute + 1), Adjustment{}, "18 [2 deducted for lateness]"},
 		"the end of the first day": {usual, late.By(day + 15*minute), Adjustment{}, "18 [2 deducted for lateness]"},
 		"the last second":          {usual, late.By(3*day + 15*minute), Adjustment{}, "14 [6 deducted for lateness]"},
-		"too late":                 {usual, late.By(3*day + 15*minute + 1), Adjustment{}, "0 [20 deducted as too late]"},
-		"no late work is taken":    {&late.Rule{Per: day}, late.Marked(), Adjustment{}, "0 [20 deducted as too late]"},
-		"points for each hour":     {hourly, late.By(hour + 1), Adjustment{}, "17 [3 deducted for lateness]"},
-		"more than the score":      {hourly, late.By(day), Adjustment{}, "0 [20 deducted for lateness]"},
-		"excused":                  {usual, late.By(9 * day), Adjustment{Late: new(late.Duration(0))}, "20 []"},
-		"a deduction on top":       {usual, late.By(30 * hour), deductionOf(100, 2000), "15 [4 deducted for lateness 1 deducted]"},
-		"points":                   {usual, late.By(30 * hour), pointsOf(1800, 2000), "18 [4 deducted for lateness set to 18 by hand]"},
-		"a clear range":            {usual, late.FromWorksheet("1 day 6 hours"), Adjustment{}, "16 [4 deducted for lateness]"},
-		"a range of two days":      {usual, late.FromWorksheet("1 day"), Adjustment{}, "18 [2 deducted for lateness] or 16"},
-		"only a mark":              {hourly, late.Marked(), Adjustment{}, "18.5 [1.5 deducted for lateness] or 0"},
+		"too late": {usual, late.By(3*day + 15*minute + 1), Adjustment{},
+			"0 [20 deducted as too late]"},
+		"no late work is taken": {&late.Rule{Per: day}, late.Marked(), Adjustment{}, "0 [20 deducted as too late]"},
+		"points for each hour":  {hourly, late.By(hour + 1), Adjustment{}, "17 [3 deducted for lateness]"},
+		"more than the score":   {hourly, late.By(day), Adjustment{}, "0 [20 deducted for lateness]"},
+		"excused":               {usual, late.By(9 * day), Adjustment{Late: new(late.Duration(0))}, "20 []"},
+		"a deduction on top": {usual, late.By(30 * hour), deductionOf(100, 2000),
+			"15 [4 deducted for lateness 1 deducted]"},
+		"points": {usual, late.By(30 * hour), pointsOf(1800, 2000),
+			"18 [4 deducted for lateness set to 18 by hand]"},
+		"a clear range": {usual, late.FromWorksheet("1 day 6 hours"), Adjustment{},
+			"16 [4 deducted for lateness]"},
+		"a range of two days": {usual, late.FromWorksheet("1 day"), Adjustment{},
+			"18 [2 deducted for lateness] or 16"},
+		"only a mark": {hourly, late.Marked(), Adjustment{}, "18.5 [1.5 deducted for lateness] or 0"},
 	} {
-		measured := assessment.Assessment{Result: result.Result{Score: result.Hundred, MaxScore: result.Hundred}, Late: test.late}
+		full := result.Result{Score: result.Hundred, MaxScore: result.Hundred}
+		measured := assessment.Assessment{Result: full, Late: test.late}
 		a := test.decided.Apply(measured, Terms{Total: 2000, Rule: test.rule})
 		got := fmt.Sprint(a.Score(), a.Steps)
 		if a.ScoreIfLatest != nil {
@@ -63,13 +69,16 @@ func TestWhichDecisionsLatenessPutsInDoubt(t *testing.T) {
 		seen, now Facts
 		want      string
 	}{
-		"the work is later":             {deduct, facts("a", hour, false), facts("b", day, false), KeyStaleDeduction},
-		"there is no deduction":         {Adjustment{}, facts("a", hour, false), facts("b", day, false), ""},
-		"the work is less late":         {deduct, facts("a", day, false), facts("a", hour, false), ""},
-		"it was for punctual work":      {deduct, facts("a", onTime, false), facts("b", day, false), ""},
-		"another route is more exact":   {deduct, facts("a", late.FromWorksheet("1 day"), false), facts("a", late.By(88800), false), ""},
-		"new files on Canvas":           {deduct, facts("a", late.Marked(), false), facts("b", late.Marked(), false), KeyStaleDeduction},
-		"the same files on Canvas":      {deduct, facts("a", late.Marked(), false), facts("a", late.Marked(), false), ""},
+		"the work is later":        {deduct, facts("a", hour, false), facts("b", day, false), KeyStaleDeduction},
+		"there is no deduction":    {Adjustment{}, facts("a", hour, false), facts("b", day, false), ""},
+		"the work is less late":    {deduct, facts("a", day, false), facts("a", hour, false), ""},
+		"it was for punctual work": {deduct, facts("a", onTime, false), facts("b", day, false), ""},
+		"another route is more exact": {deduct, facts("a", late.FromWorksheet("1 day"), false),
+			facts("a", late.By(88800), false), ""},
+		"new files on Canvas": {deduct, facts("a", late.Marked(), false), facts("b", late.Marked(), false),
+			KeyStaleDeduction},
+		"the same files on Canvas": {deduct, facts("a", late.Marked(), false),
+			facts("a", late.Marked(), false), ""},
 		"it is older than the rule":     {deduct, facts("a", hour, false), facts("a", hour, true), KeyStaleDeduction},
 		"older, but for punctual work":  {deduct, facts("a", onTime, false), facts("b", hour, true), ""},
 		"it was made under the rule":    {deduct, facts("a", hour, true), facts("b", day, true), ""},
@@ -83,7 +92,8 @@ func TestWhichDecisionsLatenessPutsInDoubt(t *testing.T) {
 		"an excuse, and no files":       {excuse, facts("a", hour, true), Facts{}, ""},
 		"an excuse, and a deduction":    {excuse, unanswered, facts("a", hour, true), KeyLateOfOtherFiles},
 	} {
-		if got := lateDoubts(test.set, test.seen, test.now); !slices.Equal(got, slices.DeleteFunc([]string{test.want}, isEmpty)) {
+		got := lateDoubts(test.set, test.seen, test.now)
+		if !slices.Equal(got, slices.DeleteFunc([]string{test.want}, isEmpty)) {
 			t.Errorf("%s: got %q, want %q", name, got, test.want)
 		}
 	}
@@ -111,7 +121,8 @@ func TestWhichWorkBecomesAnEarlierVersion(t *testing.T) {
 		"other files":           {Facts{Files: "b", Upload: "1", Late: hour}, nil, replaced},
 		"the same files, later": {Facts{Files: "a", Upload: "2", Late: day}, nil, replaced},
 		"an earlier due date":   {Facts{Files: "a", Upload: "1", Late: day}, nil, nil},
-		"it was excused":        {Facts{Files: "b"}, new(late.Duration(0)), []Version{{Earned: 9000, Late: late.By(0)}}},
+		"it was excused": {Facts{Files: "b"}, new(late.Duration(0)),
+			[]Version{{Earned: 9000, Late: late.By(0)}}},
 	} {
 		last := Facts{Files: "a", Score: "90", Upload: "1", Late: hour}
 		commands := map[string]Record{"ada": {Adjustment: Adjustment{Late: test.decided}, Facts: last}}

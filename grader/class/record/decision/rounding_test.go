@@ -24,7 +24,8 @@ func TestADecisionDoesNotRoundUpToAllPoints(t *testing.T) {
 			stage := result.StageResult{Score: 5000 - test.lost, MaxScore: 5000}
 			stages := []result.StageResult{stage, stage}
 			r := result.Result{Grader: test.release, Score: 2 * stage.Score, MaxScore: result.Hundred, Stages: stages}
-			if got := test.decided.Apply(assessment.Assessment{Result: r}, Terms{Total: 200}).Score(); got.String() != test.want {
+			got := test.decided.Apply(assessment.Assessment{Result: r}, Terms{Total: 200}).Score()
+			if got.String() != test.want {
 				t.Errorf("got %s, want %s", got, test.want)
 			}
 		})

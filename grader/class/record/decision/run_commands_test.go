@@ -111,7 +111,8 @@ func TestWhatTheHistorySays(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			test.record.Student.ID = "ada"
-			_, got, _ := strings.Cut(cmp.Or(Store{State: Fold([]Record{test.record})}.DescribeHistory("ada", 0)...), ": ")
+			stored := Store{State: Fold([]Record{test.record})}
+			_, got, _ := strings.Cut(cmp.Or(stored.DescribeHistory("ada", 0)...), ": ")
 			if got != test.want {
 				t.Errorf("history: got %q, want %q", got, test.want)
 			}

@@ -21,16 +21,17 @@ type Student struct {
 	ID string `json:"id"` // unique within the class
 	// SharedID is set if the student has different submissions in several sections of the class. ID then starts with
 	// the section's name, as in "tue/501", and SharedID is the plain id, "501".
-	SharedID string        `json:"shared_id,omitempty"`
-	Name     string        `json:"name,omitempty"`    // of the student or group
-	Members  []Member      `json:"members,omitempty"` // of a group, if the platform names them
-	Program  string        `json:"program"`           // the submission's file or folder name in the class's folder
-	Version  Version       `json:"version,omitzero"`
-	Email    string        `json:"email,omitempty"`
-	Keys     []string      `json:"keys,omitempty"`     // ids, logins and addresses by which the roster knows the student
-	Aliases  []string      `json:"aliases,omitempty"`  // the platform's other names for the student
-	LeftOut  []string      `json:"left_out,omitempty"` // the uploads that a later upload of the same file has replaced
-	Late     late.Lateness `json:"late,omitzero"`
+	SharedID string   `json:"shared_id,omitempty"`
+	Name     string   `json:"name,omitempty"`    // of the student or group
+	Members  []Member `json:"members,omitempty"` // of a group, if the platform names them
+	Program  string   `json:"program"`           // the submission's file or folder name in the class's folder
+	Version  Version  `json:"version,omitzero"`
+	Email    string   `json:"email,omitempty"`
+	// Keys are the ids, logins and addresses by which the roster knows the student.
+	Keys    []string      `json:"keys,omitempty"`
+	Aliases []string      `json:"aliases,omitempty"`  // the platform's other names for the student
+	LeftOut []string      `json:"left_out,omitempty"` // the uploads that a later upload of the same file has replaced
+	Late    late.Lateness `json:"late,omitzero"`
 	// Choice names the program that the instructor wants graded; "" lets isrgrade choose.
 	Choice     string                `json:"choice,omitempty"`
 	SingleFile string                `json:"file,omitempty"`    // the file's name, if only one was handed in

@@ -193,7 +193,9 @@ func (c Concern) pointsChoice(out, lead string) []Choice {
 	offer := offered[0].Offer
 	ids := c.idsWhere(func(e AttentionEntry) bool { return e.Offer.Note != "" })
 	// Between commands for all students, one for only some would read as if the others could not get points.
-	others := c.idsWhere(func(e AttentionEntry) bool { return e.ID != "" && !e.CanDeduct && !slices.Contains(ids, e.ID) })
+	others := c.idsWhere(func(e AttentionEntry) bool {
+		return e.ID != "" && !e.CanDeduct && !slices.Contains(ids, e.ID)
+	})
 	differs := func(e AttentionEntry) bool { return e.Problem != offered[0].Problem }
 	if others != nil || slices.ContainsFunc(offered, differs) {
 		offer, ids = PointsOffer{Note: byHandNote}, []string{"ID"}

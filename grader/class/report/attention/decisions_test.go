@@ -54,7 +54,8 @@ func TestADecisionSettlesOnlyWhatTheInstructorSaw(t *testing.T) {
 	newScore := amend(func(d *decision.Decision) { d.Now.Score = "60" })
 	nowLate := amend(func(d *decision.Decision) { d.Now.Late = late.FromCell("2 days late") })
 	check(t, []rule{
-		{"Accepting settles all of a student's entries.", given(crashes, lateBy2Days, flaky, draft, accept("ada")), nil},
+		{"Accepting settles all of a student's entries.",
+			given(crashes, lateBy2Days, flaky, draft, accept("ada")), nil},
 		{"It settles nothing for other students.", given(crashes, benMissing, accept("ada")), want("without a submission | Ben")},
 		{"A student without a submission can be accepted.", given(benMissing, accept("ben")), nil},
 		{"That student is listed again after handing in text.", given(benMissing, accept("ben"), benTypedText), want("without a submission | handed in text")},

@@ -24,18 +24,21 @@ func TestWhenTheLateRuleHoldsAScore(t *testing.T) {
 		decided            decision.Adjustment
 		want               string // a part of the reason, or "" if the score is not held
 	}{
-		"exact lateness":           {late: late.By(late.Day)},
-		"a worksheet's 1 day":      {late: late.FromWorksheet("1 day"), want: "from 16 to 18"},
-		"Canvas's mark":            {late: late.Marked(), want: "from 0 to 20; a late policy in Canvas would deduct again"},
-		"a mark and --late":        {late: late.Marked(), decided: excuse},
-		"a mark and points":        {late: late.Marked(), decided: points},
-		"a member has more time":   {late: onTime.With(late.By(late.Day)), want: "different due dates"},
-		"both get one deduction":   {late: late.By(late.Hour).With(late.By(late.Day))},
-		"an unknown due date":      {late: late.By(late.Day).AtMost(), want: "an override"},
-		"the route knows nothing":  {},
-		"it knows only of others":  {ben: onTime, want: "nothing says"},
-		"too late":                 {late: tooLate},
-		"too late, after a score":  {late: tooLate, earlier: []decision.Version{{Earned: 9000, Late: late.By(late.Hour)}}, want: "has 16 points"},
+		"exact lateness":      {late: late.By(late.Day)},
+		"a worksheet's 1 day": {late: late.FromWorksheet("1 day"), want: "from 16 to 18"},
+		"Canvas's mark": {late: late.Marked(),
+			want: "from 0 to 20; a late policy in Canvas would deduct again"},
+		"a mark and --late":       {late: late.Marked(), decided: excuse},
+		"a mark and points":       {late: late.Marked(), decided: points},
+		"a member has more time":  {late: onTime.With(late.By(late.Day)), want: "different due dates"},
+		"both get one deduction":  {late: late.By(late.Hour).With(late.By(late.Day))},
+		"an unknown due date":     {late: late.By(late.Day).AtMost(), want: "an override"},
+		"the route knows nothing": {},
+		"it knows only of others": {ben: onTime, want: "nothing says"},
+		"too late":                {late: tooLate},
+		"too late, after a score": {
+			late: tooLate, earlier: []decision.Version{{Earned: 9000, Late: late.By(late.Hour)}}, want: "has 16 points",
+		},
 		"too late twice":           {late: tooLate, earlier: []decision.Version{{Earned: 9000, Late: tooLate}}},
 		"late, after a score":      {late: late.By(late.Day), earlier: []decision.Version{{Earned: 9000}}},
 		"only the sheet knows":     {inSheet: late.FromWorksheet("2 hours"), want: "the sheet says 2 hours late"},
@@ -44,15 +47,19 @@ func TestWhenTheLateRuleHoldsAScore(t *testing.T) {
 		"it is less exact":         {late: late.By(late.Day + 600), inSheet: late.FromWorksheet("1 day")},
 		"it gives the same points": {late: late.By(late.Hour), inSheet: late.FromWorksheet("2 hours")},
 	} {
-		right := result.Result{Program: "a.c", Verdict: result.Accepted, Score: result.Hundred, MaxScore: result.Hundred}
+		right := result.Result{
+			Program: "a.c", Verdict: result.Accepted, Score: result.Hundred, MaxScore: result.Hundred,
+		}
 		ada := test.decided.Apply(assessment.Assessment{Result: right, ID: "ada", Late: test.late}, terms)
 		class := Index{Summaries: []Summary{Summarize(ada), {ID: "ben", Late: test.ben}}}
 		class.Notices.Terms = terms
 		class.Notices.Earlier = map[string][]decision.Version{"ada": test.earlier}
 		class.Notices.Versions = map[string]students.Version{"ada": {Upload: 1}}
 		got := class.ConcludeWith(nil, nil, map[string]late.Lateness{"ada": test.inSheet})["ada"]
-		if reason := got.Hold.Reason(); !strings.Contains(reason, test.want) || (got.Questions == nil) != (test.want == "") {
-			t.Errorf("%s: the hold is %q, and there are %d questions; want %q", name, reason, len(got.Questions), test.want)
+		reason := got.Hold.Reason()
+		if !strings.Contains(reason, test.want) || (got.Questions == nil) != (test.want == "") {
+			t.Errorf("%s: the hold is %q, and there are %d questions; want %q",
+				name, reason, len(got.Questions), test.want)
 		}
 		if test.want != "" && got.Hold.Choices("out") == nil {
 			t.Errorf("%s: no command ends the hold", name)
@@ -95,7 +102,9 @@ func TestWhatAHoldOfLateWorkOffers(t *testing.T) {
 			want: []string{"--points 20" + count, "--accept"},
 		},
 	} {
-		right := result.Result{Program: "a.c", Verdict: result.Accepted, Score: result.Hundred, MaxScore: result.Hundred}
+		right := result.Result{
+			Program: "a.c", Verdict: result.Accepted, Score: result.Hundred, MaxScore: result.Hundred,
+		}
 		ada := test.decided.Apply(assessment.Assessment{Result: right, ID: "ada", Late: test.now}, terms)
 		class := Index{Summaries: []Summary{Summarize(ada)}}
 		class.Notices.Terms = terms

@@ -14,7 +14,8 @@ func TestJUnitHasNoScoreAfterAJudgeErrorUnlessOneIsSet(t *testing.T) {
 		for _, final := range []*result.Points{nil, new(result.Points(0))} {
 			a := assessment.Assessment{Verdict: verdict, Stages: []result.StageResult{{ID: "1-log"}}, FinalScore: final}
 			var class, single strings.Builder
-			if err := WriteJUnit(&class, func(yield func(assessment.Assessment, error) bool) { yield(a, nil) }); err != nil {
+			one := func(yield func(assessment.Assessment, error) bool) { yield(a, nil) }
+			if err := WriteJUnit(&class, one); err != nil {
 				t.Fatal(err)
 			}
 			if err := report.WriteJUnit(&single, a.Result); err != nil {

@@ -67,7 +67,9 @@ func withoutMeasurements(a assessment.Assessment) assessment.Assessment {
 	a.Cases = slices.Clone(a.Cases)
 	for i := range a.Cases {
 		c := &a.Cases[i]
-		c.WallMS, c.CPUMS, c.PeakRSSKB = 0, 0, 0
+		c.WallMS = 0
+		c.CPUMS = 0
+		c.PeakRSSKB = 0
 		c.Reason = "" // It has the value that has exceeded a limit; the verdict says which.
 	}
 	return a

@@ -1,6 +1,6 @@
-// Package combine computes what an output folder should hold after other output folders are merged into it. These are either the
-// shards of a class, or copies of a folder with the whole class. The package writes nothing; the caller copies the results and
-// stores the outcome.
+// Package combine computes what an output folder should hold after other output folders are merged into it. These are
+// either the shards of a class, or copies of a folder with the whole class. The package writes nothing; the caller
+// copies the results and stores the outcome.
 package combine
 
 import (
@@ -23,15 +23,15 @@ type Target struct {
 	Stamp       decision.Stamp // the time and user for the records that the merge adds to the decision log
 }
 
-// A Merger accumulates the outcome of a merge. It starts with the state of the target folder, and [Merger.Add] merges other
-// folders into that state. Its maps are indexed by student id.
+// A Merger accumulates the outcome of a merge. It starts with the state of the target folder, and [Merger.Add] merges
+// other folders into that state. Its maps are indexed by student id.
 type Merger struct {
 	Run      manifest.Manifest
 	Store    decision.Store
 	Settings *Source           // the folder from which Run takes its settings, cases and roster
 	Arrived  decision.Arrivals // when the files that count were downloaded
-	// Kept and Taken are lines for the user. Kept describes the settings and submissions for which the target's version was
-	// kept instead of another folder's. Taken describes the decisions that the merge has changed.
+	// Kept and Taken are lines for the user. Kept describes the settings and submissions for which the target's version
+	// was kept instead of another folder's. Taken describes the decisions that the merge has changed.
 	Kept, Taken []string
 
 	own     Target

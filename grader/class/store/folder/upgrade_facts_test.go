@@ -75,7 +75,8 @@ func TestAnOverrideOfAnEarlyReleaseKeepsTheFilesThatItWasWrittenFor(t *testing.T
 			Bases:     map[string]overrideBasis{"ada": test.basis},
 		}
 		last := decision.Store{Shown: map[string]decision.Facts{"ada": {Files: test.now}}}
-		store := run.upgradeFacts(Folder(t.TempDir()).convertOverrides(run, storedFacts{}, Upgrader{Missing: nobodyMissing}), last)
+		converted := Folder(t.TempDir()).convertOverrides(run, storedFacts{}, Upgrader{Missing: nobodyMissing})
+		store := run.upgradeFacts(converted, last)
 		if got := store.Commands["ada"].Facts.Files; got != test.want {
 			t.Errorf("%s: got %q, want %q", test.name, got, test.want)
 		}
