@@ -50,7 +50,7 @@ const (
 // IsHandedIn reports whether the student is known to have a draft or a submission.
 func (s Status) IsHandedIn() bool { return s.Work == Draft || s.Work == Submitted }
 
-// An Enrollment says whether a student takes part in the course.
+// An Enrollment records whether a student takes part in the course.
 type Enrollment int
 
 // The values of [Enrollment].
@@ -68,7 +68,7 @@ type Due struct {
 	HasExtension bool
 }
 
-// A DueState says whether a student still has time.
+// A DueState records whether a student still has time.
 type DueState int
 
 // The values of [DueState].
