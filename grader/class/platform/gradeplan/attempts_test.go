@@ -35,6 +35,7 @@ func TestWhenAGradeOpensAnAttempt(t *testing.T) {
 func TestWhatIsWrittenIntoAnEmptyAttempt(t *testing.T) {
 	empty := func(s *gradeplan.Status) { s.IsReopened, s.Attempt = true, 1 }
 	late := func(s *gradeplan.Status) { s.IsReopened, s.PenalizesEmptyAttempt = true, true }
+	penalized := func(s *gradeplan.Status) { s.PenalizesEmptyAttempt = true }
 	written := []string{"70"}
 	for name, test := range map[string]struct {
 		given situation
@@ -46,10 +47,17 @@ func TestWhatIsWrittenIntoAnEmptyAttempt(t *testing.T) {
 		"a correction": {
 			situation{attempts: manual, status: empty, cell: "70", base: written}, gradeplan.IntoEmptyAttempt,
 		},
-		"on request":           {situation{attempts: automatic, status: empty, replace: true}, gradeplan.None},
-		"the attempt is late":  {situation{attempts: manual, status: late}, gradeplan.EmptyAttemptIsLate},
-		"also with all":        {situation{attempts: manual, status: late, replaceAll: true}, gradeplan.EmptyAttemptIsLate},
-		"the attempt has work": {situation{status: func(s *gradeplan.Status) { s.PenalizesEmptyAttempt = true }}, gradeplan.None},
+		"on request":          {situation{attempts: automatic, status: empty, replace: true}, gradeplan.None},
+		"the attempt is late": {situation{attempts: manual, status: late}, gradeplan.EmptyAttemptIsLate},
+		"also with all": {
+			situation{attempts: manual, status: late, replaceAll: true}, gradeplan.EmptyAttemptIsLate,
+		},
+		"it is asked for again": {situation{reopened: true, base: []string{"80"}, writtenInto: friday}, gradeplan.None},
+		"it was for an earlier attempt": {
+			situation{reopened: true, cell: "70", base: []string{"80", "70"}, writtenInto: monday},
+			gradeplan.IntoEmptyAttempt,
+		},
+		"the attempt has work": {situation{status: penalized}, gradeplan.None},
 	} {
 		it := test.given.plan(t).Items[0]
 		if it.Obstacle != test.want || (it.Write != nil) != (test.want == gradeplan.None) {
@@ -93,8 +101,10 @@ func TestAGradeIsThatOfADraftUntilTheWorkIsSubmitted(t *testing.T) {
 		work  gradeplan.WorkState
 		want  bool
 	}{
-		"written for a draft":  {situation{}, gradeplan.Draft, true},
-		"seen again":           {situation{cell: "80", base: []string{"draft 80"}, verify: true}, gradeplan.Draft, true},
+		"written for a draft": {situation{}, gradeplan.Draft, true},
+		"seen again": {
+			situation{cell: "80", base: []string{"draft 80"}, verify: true}, gradeplan.Draft, true,
+		},
 		"submitted unchanged":  {situation{cell: "80", base: []string{"draft 80"}}, gradeplan.Submitted, false},
 		"taken back unchanged": {situation{cell: "80", base: []string{"80"}}, gradeplan.Draft, false},
 	} {

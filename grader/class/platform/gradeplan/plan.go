@@ -115,7 +115,7 @@ type planner struct {
 	conclusions  attention.Conclusions
 	sharers      map[string]int           // the number of students who have each id
 	lateness     map[string]late.Lateness // what the platform says of each submission, by id
-	withOwnTime  []Recipient              // the members of groups whose own due date may not have passed
+	withOwnTime  []Recipient              // the students whose own due date may not have passed
 	noZeroForAll NoZero                   // set if some work may be anybody's
 }
 
@@ -125,7 +125,7 @@ func Make(assignment Assignment, class ClassWork, history History, choices Choic
 	p.recall = history.Rows.Updater()
 	for _, student := range p.Students {
 		p.plan.Items = append(p.plan.Items, Item{Recipient: student})
-		if student.Status.Group != "" && student.Status.hasOwnTime() {
+		if student.Status.hasOwnTime() {
 			p.withOwnTime = append(p.withOwnTime, student)
 		}
 	}

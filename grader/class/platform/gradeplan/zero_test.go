@@ -166,3 +166,35 @@ func TestWhatADueDateMeansNow(t *testing.T) {
 		}
 	}
 }
+
+func TestForWhomAGroupWaits(t *testing.T) {
+	ahead := gradeplan.Due{State: gradeplan.DueAhead, IsOwn: true}
+	for name, test := range map[string]struct {
+		group string
+		due   gradeplan.Due
+		want  bool
+	}{
+		"a member with more time":         {"Red", ahead, true},
+		"one whose time has ended":        {"Red", gradeplan.Due{State: gradeplan.DuePassed, IsOwn: true}, false},
+		"one with the date of the class":  {"Red", gradeplan.Due{}, false},
+		"another student without a group": {"", ahead, false},
+	} {
+		other := gradeplan.Status{Group: test.group, Due: test.due}
+		if got := (gradeplan.Status{Group: test.group}).WaitsFor(other); got != test.want {
+			t.Errorf("%s: got %t", name, got)
+		}
+	}
+}
+
+func TestAZeroIsEarlyOnlyDuringAnExtension(t *testing.T) {
+	for due, want := range map[gradeplan.Due]bool{
+		{State: gradeplan.DueAhead, IsOwn: true, HasExtension: true}:  true,
+		{State: gradeplan.DuePassed, IsOwn: true, HasExtension: true}: false,
+		{IsOwn: true}: false,
+	} {
+		given := situation{absent: true, showsWork: true, cell: "0", status: func(s *gradeplan.Status) { s.Due = due }}
+		if got := given.plan(t).Items[0].Missing.HasEarlyZero; got != want {
+			t.Errorf("%+v: got %t", due, got)
+		}
+	}
+}
