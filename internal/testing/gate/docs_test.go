@@ -75,6 +75,7 @@ func TestTheReadmeRepeatsTheMeasuredFigures(t *testing.T) {
 		c["locations/languages/found"].String(),
 		"a class of " + measured(`grades (\d+) submissions`),
 		measured(`Python took\s(\S+ minutes)`),
+		measured(`slowest class takes\s(\S+ times)`),
 	}
 
 	_, section, _ := strings.Cut(readFile(t, "README.md"), "\n## Figures\n")
