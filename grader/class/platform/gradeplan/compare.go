@@ -91,12 +91,12 @@ func (p *planner) classify(it *Item, agrees bool) Outcome {
 	d.Reason = it.Obstacle
 	mayBeOverridden := it.IsLocked && !p.Features.ShowsLockedGrades
 	switch {
+	case it.gradeAfter().IsExcused():
+		return Excused
 	case it.IsAccepted && agrees && !mayBeOverridden && it.Hold == nil:
 		return Agrees // There was nothing to accept.
 	case it.IsAccepted:
 		return Accepted
-	case it.gradeAfter().IsExcused():
-		return Excused
 	case it.Hold != nil:
 		d.Reason = Held
 	case it.hasScoreInEarlierAttempt() && it.isArrivalUnknown():

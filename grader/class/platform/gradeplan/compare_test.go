@@ -80,6 +80,7 @@ func TestWhatVerifyOffersForACell(t *testing.T) {
 		{"the cell is empty after two uploads", situation{base: []string{"80", "70"}, repeated: true}, "fill"},
 		{"the score of one of two submissions", situation{others: byEmail(7000), cell: "70"}, "decide"},
 		{"an excused student", situation{cell: "EX"}, "excused"},
+		{"accepting an excused student", situation{cell: "EX", accept: true}, "excused"},
 		{"a locked cell with the score", situation{cell: "80", locked: true}, "accept"},
 		{"accepting a locked cell with the score", situation{cell: "80", locked: true, accept: true}, "accepted"},
 		{"a locked empty cell", situation{locked: true}, "accept"},
