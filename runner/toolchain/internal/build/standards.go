@@ -133,7 +133,8 @@ func (b Builder) compileForCourse(ctx context.Context, w workspace.Dir, r recipe
 	// another folder, so as not to overwrite the program.
 	w.Out = w.Cache
 	if _, err := b.Compile(ctx, w, r.WithStandard(s.HostedFlags[at], s.CheckOnlyFlag), tools); Rejection(err) != nil {
-		built.Risks = append(built.Risks, portability.Risk{ID: "hosted-standard", Text: "It does not build as " + s.HostedStandardName + ", which the hosted grader uses."})
+		text := "It does not build as " + s.HostedStandardName + ", which the hosted grader probably uses."
+		built.Risks = append(built.Risks, portability.Risk{ID: "hosted-standard", Text: text})
 	}
 	return r.WithStandard(s.ScriptFlags, noExtraFlags), ctx.Err()
 }

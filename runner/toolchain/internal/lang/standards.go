@@ -53,7 +53,7 @@ func cxxStandards() Standards {
 		Backport:    keepTemporaries,
 		Features:    cxxFeatures(),
 		ScriptFlags: "-std=c++17", HostedFlags: []string{"-std=gnu++2b", "-std=gnu++2a"}, HostedStandardName: "C++23",
-		ScriptNote:     "run_tests.sh cannot build it as C++17; the hosted grader uses C++23.",
+		ScriptNote:     "run_tests.sh cannot build it as C++17; the hosted grader probably uses C++23.",
 		CompatWarnings: "-Wc++2a-compat", CheckOnlyFlag: "-fsyntax-only", StandardProbeArgs: "-fsyntax-only -x c++ -",
 		// The first line has new keywords, and the second has new names in the namespace std.
 		NewKeywords: `(?:^|[^.>\w])(?:concept|requires|co_\w+|consteval|constinit|char8_t|u8"|` +
@@ -127,7 +127,7 @@ func rustStandards() Standards {
 	return Standards{
 		Defaults:    []string{"--edition 2021", "--edition 2024", "--edition 2015"},
 		HostedFlags: []string{"--edition 2024", "--edition 2021", "--edition 2018"}, HostedStandardName: "Rust edition 2024",
-		ScriptNote:     "run_tests.sh cannot build it as Rust 2015; the hosted grader uses 2024.",
+		ScriptNote:     "run_tests.sh cannot build it as Rust 2015; the hosted grader probably uses 2024.",
 		CompatWarnings: "-Aunused -Wrust-2018-compatibility -Wrust-2021-compatibility -Wrust-2024-compatibility",
 		CheckOnlyFlag:  "--emit=metadata", StandardProbeArgs: "--print sysroot",
 	}
