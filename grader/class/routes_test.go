@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strconv"
+	"strings"
 	"testing"
 	"time"
 
@@ -37,6 +38,12 @@ func (c routedClass) grade() {
 		c.mustBatch()
 		return
 	}
+	c.check(c.gradeDownload())
+}
+
+// gradeDownload runs batch on a new worksheet and a new download of the submissions.
+func (c routedClass) gradeDownload() error {
+	c.t.Helper()
 	roster, err := collect.ParseRoster("grades.csv", c.site.Worksheet())
 	file := filepath.Join(c.dir, "submissions.zip")
 	c.check(errors.Join(err, os.WriteFile(file, c.site.Zip(), 0o600)))
@@ -46,7 +53,13 @@ func (c routedClass) grade() {
 	c.plan.Students, c.plan.Roster = roster, roster.Join(found.Submissions)
 	c.plan.Submissions, c.plan.Folder = found.Submissions, found.Folder
 	_, err = batch.Run(c.t.Context(), c.plan)
-	c.check(err)
+	return err
+}
+
+// handInLater hands in a right program, at a later minute than anything before.
+func (c routedClass) handInLater(user int) {
+	c.site.Advance(2 * time.Minute)
+	c.site.HandIn(user, fakemoodle.Work{Files: fakemoodle.Files{"a.sh": scriptWith() + "# later\n"}})
 }
 
 // write gets the grades to Moodle, with zeros for missing work. It names the given students in --replace.
@@ -193,6 +206,16 @@ func attemptSituations() map[string]situation {
 		"a correction":             {play: correct(false), ada: "95"},
 		"one would use an attempt": {settings: automatic, play: correct(false), ada: "100 in attempt 2"},
 		"the instructor wants it":  {settings: automatic, play: correct(true), ada: "95 in attempt 3"},
+		"a latecomer is the only one in the download": {
+			settings: automatic, ada: "95 in attempt 3", ben: "100 in attempt 3",
+			play: func(c routedClass) {
+				c.write()
+				c.decideOnFirst(decision.Adjustment{Deduct: points(5).Points})
+				c.handInLater(c.ben)
+				c.grade()
+				c.write(c.ada)
+			},
+		},
 		"the penalty would call that attempt late": {
 			settings: fakemoodle.Settings{Attempts: 3, LatePenalty: 100}, play: correct(true), ada: "100 in attempt 2",
 			onlyByService: true,
@@ -295,5 +318,34 @@ func (s situation) run(t *testing.T, usesWorksheet bool) {
 	got := []string{c.state(c.ada), c.state(c.ben)}
 	if want := []string{cmp.Or(s.ada, got[0]), cmp.Or(s.ben, got[1])}; !slices.Equal(got, want) {
 		t.Errorf("Ada and Ben have %q; want %q", got, want)
+	}
+}
+
+func TestADownloadWithoutAReopenedStudentKeepsTheResult(t *testing.T) {
+	settings := fakemoodle.Settings{Attempts: 3, Due: inDays(2)}
+	c := routedClass{mirroredClass: newMirroredClass(t, settings), usesWorksheet: true}
+	c.plan.Grading.Options.ScoreOnly = true
+	c.ada = c.site.Enroll(fakemoodle.Student{First: "Ada"})
+	c.ben = c.site.Enroll(fakemoodle.Student{First: "Ben"})
+	cy := c.site.Enroll(fakemoodle.Student{First: "Cy"})
+	c.handInLater(c.ada)
+	c.grade()
+	c.site.TypeGrade(c.ada, "7")
+	c.handInLater(c.ben)
+	c.handInLater(cy)
+	c.grade()
+	if got := len(c.results()); got != 3 {
+		t.Errorf("with Ada's attempt reopened, there are %d results; want 3", got)
+	}
+
+	c.site.RemoveWork(cy)
+	c.grade()
+	if got := len(c.results()); got != 2 {
+		t.Errorf("with Cy's work removed, there are %d results; want those of Ada and Ben", got)
+	}
+
+	c.plan.Grading.Suite = hiddenSuite()
+	if err := c.gradeDownload(); err == nil || !strings.Contains(err.Error(), "with reopened attempts (1)") {
+		t.Errorf("other cases would drop Ada, and the error is %v", err)
 	}
 }

@@ -39,6 +39,12 @@ func (b *batch) checkUnselectedResults() error {
 	if count == 0 {
 		return nil
 	}
+	if len(s.Scope.Only) == 0 && s.Scope.Mirror == nil {
+		const problem = "%s holds results of students with reopened attempts (%d), with other settings (%s), " +
+			"and the download lacks their files"
+		return refusal.New("keep those settings, or unpack the download and add their folders from an earlier one",
+			problem, s.Scope.Out, count, strings.Join(changed, ", "))
+	}
 	if len(s.Scope.Only) == 0 {
 		const problem = "%s holds results of students whom Moodle does not show you (%d), with other settings (%s)"
 		return refusal.New("keep those settings, or let somebody who sees all groups run batch",

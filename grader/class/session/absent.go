@@ -28,8 +28,8 @@ func (p Scope) WithAbsent(given []collect.Submission, commands map[string]decisi
 		isListed[submission.ID] = true
 	}
 	for id, c := range commands {
-		// A shard ignores the commands here, because the other shards may not have them, and all shards of a class must have
-		// the same submissions.
+		// A shard ignores the commands here, because the other shards may not have them, and all shards of a class must
+		// have the same submissions.
 		if p.Shard.Count <= 1 && c.Adjustment.Points != nil && !isListed[id] {
 			submissions = append(submissions, collect.SubmissionOf(c.Student))
 		}
@@ -42,7 +42,7 @@ func (p Scope) WithAbsent(given []collect.Submission, commands map[string]decisi
 
 // SyncAbsent updates the placeholders in a session that runs no programs, such as that of
 // decide.Record or merge.Run. A student without a submission has such a placeholder, and thus a row in the reports,
-// exactly while the instructor has set points for that student. syncAbsent records a result for each new placeholder,
+// exactly while the instructor has set points for that student. SyncAbsent records a result for each new placeholder,
 // and returns m with the updated submissions.
 func (s *Session) SyncAbsent(m manifest.Manifest) (manifest.Manifest, error) {
 	// A shard from before release 3.0.0 may have placeholders. It keeps them, because the other shards have them too.
@@ -85,10 +85,14 @@ func absentResult(other result.Result) result.Result {
 		Mistakes: []result.Claim{},
 	}
 	for _, stage := range other.Stages {
-		r.Stages = append(r.Stages, result.StageResult{ID: stage.ID, Title: stage.Title, MaxScore: stage.MaxScore, Cases: stage.Cases})
+		r.Stages = append(r.Stages, result.StageResult{
+			ID: stage.ID, Title: stage.Title, MaxScore: stage.MaxScore, Cases: stage.Cases,
+		})
 	}
 	for _, c := range other.Cases {
-		r.Cases = append(r.Cases, result.CaseResult{Name: c.Name, Stage: c.Stage, Hidden: c.Hidden, Verdict: result.CompileFailed, MaxScore: c.MaxScore})
+		r.Cases = append(r.Cases, result.CaseResult{
+			Name: c.Name, Stage: c.Stage, Hidden: c.Hidden, Verdict: result.CompileFailed, MaxScore: c.MaxScore,
+		})
 	}
 	return r
 }

@@ -47,7 +47,7 @@ func (s *Session) forgetWorksheets() {
 		return
 	}
 	present := students.NewDirectory(s.Scope.CurrentStudents())
-	isInMirror := func(id string) bool { return present.Has(id) && !slices.Contains(s.Scope.InOtherSections, id) }
+	isInMirror := func(id string) bool { return present.Has(id) && !slices.Contains(s.Scope.Unavailable, id) }
 	// The run has also answered each entry of send about work that was newer than the graded one.
 	isOutdated := func(entry decision.Entry) bool {
 		hasRow := slices.ContainsFunc(s.Store.Rows, func(row uploaded.Row) bool { return row.ID == entry.ID })

@@ -31,5 +31,5 @@ type Scope struct {
 	SettingsKept bool              // the stored settings apply, because the user gave none
 	Feedback     pages.Platform    // the platform for which the feedback archive is written; "" for none
 
-	InOtherSections []string // the ids of the submissions that Moodle hides from the teacher; see unselected.go
+	Unavailable []string // the ids of the kept submissions that Moodle does not give to this run; see unselected.go
 }

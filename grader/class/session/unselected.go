@@ -13,11 +13,13 @@ import (
 
 // withUnselected returns the plan of a run with Scope.Only, in which every other student keeps the row and the page of
 // the last run. If such a student's files have changed or are gone, the submission of the last run is used instead.
-// The same holds for the students whom Moodle hides from a teacher who sees only one section.
+// The same holds for the submissions of [Scope.unavailable].
 // A shard cannot do that, because all shards must have the same submissions.
 func (p Scope) withUnselected(last manifest.Manifest, store decision.Store, results *journal.Journal) (Scope, error) {
 	isKnown := func(e collect.Submission) bool { return students.Index(last.Submissions, e.ID) >= 0 }
-	isLimited := len(p.Only) > 0 && slices.ContainsFunc(p.Submissions, isKnown) || p.section() != nil
+	isUnavailable := p.unavailable()
+	isLimited := len(p.Only) > 0 && slices.ContainsFunc(p.Submissions, isKnown) || p.section() != nil ||
+		slices.ContainsFunc(last.Submissions, isUnavailable)
 	if !isLimited || !p.Shard.IsWhole() {
 		return p, nil
 	}
@@ -28,8 +30,8 @@ func (p Scope) withUnselected(last manifest.Manifest, store decision.Store, resu
 		if !hasResult || student.IsAbsent() || slices.Contains(slices.Concat(p.Only, last.Ungraded), student.ID) {
 			continue
 		}
-		if p.section() != nil && !slices.Contains(p.section().IDs, student.ID) {
-			p.InOtherSections = append(p.InOtherSections, student.ID)
+		if isUnavailable(student) {
+			p.Unavailable = append(p.Unavailable, student.ID)
 		} else if len(p.Only) == 0 {
 			continue
 		}
@@ -61,6 +63,20 @@ func (p Scope) withUnselected(last manifest.Manifest, store decision.Store, resu
 	order := downloadname.IDOrder()
 	slices.SortStableFunc(p.Submissions, func(a, b collect.Submission) int { return order(a.ID, b.ID) })
 	return p, nil
+}
+
+// unavailable returns a test for the submissions of an earlier run that Moodle does not give to this one. It hides
+// other sections from some teachers. And its download has only each student's newest attempt, so it lacks a student
+// whose attempt is reopened and still empty.
+func (p Scope) unavailable() func(students.Student) bool {
+	if section := p.section(); section != nil {
+		return func(s students.Student) bool { return !slices.Contains(section.IDs, s.ID) }
+	}
+	reopened := p.Students.Listed().Reopened()
+	return func(s students.Student) bool {
+		isReopened := slices.ContainsFunc(s.Keys, func(key string) bool { return reopened[key] })
+		return isReopened && collect.IndexOfID(p.Submissions, s.ID) < 0
+	}
 }
 
 // withKept returns gaps, which may be nil, for a run that keeps a submission of the last one. Its authors are not

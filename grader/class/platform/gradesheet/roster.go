@@ -13,6 +13,20 @@ type Roster struct {
 // IsWorksheet reports whether the roster is Moodle's grading worksheet.
 func (r *Roster) IsWorksheet() bool { return r.list.IsWorksheet() }
 
+// Reopened returns the ids of the students whose newest attempt is reopened and empty. The receiver may be nil.
+func (r *Roster) Reopened() map[string]bool {
+	if r == nil {
+		return nil
+	}
+	ids := map[string]bool{}
+	for at, student := range r.list.Students {
+		if student.Status.IsReopened {
+			ids[r.person(at).ID] = true
+		}
+	}
+	return ids
+}
+
 // ParseRoster reads the content of a roster's file. Errors in it are *inputfile.Error.
 func ParseRoster(file string, content []byte) (*Roster, error) {
 	list, problem := parseList(content)
