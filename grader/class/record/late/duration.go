@@ -54,7 +54,7 @@ func (d Duration) String() string {
 
 var (
 	termPattern  = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`(\d{1,6})\pZ*(\pL+)`) })
-	clockPattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`^(\d+):(\d\d):(\d\d)$`) })
+	clockPattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`^(-?)(\d+):(\d\d):(\d\d)$`) })
 )
 
 // sumTerms adds up the numbers with units in a text, and returns the largest unit and the rest of the text. That unit
@@ -86,19 +86,31 @@ func ParseDuration(text string) (Duration, bool) {
 func FromWorksheet(text string) Lateness {
 	sum, largest, rest := sumTerms(text)
 	if sum == 0 || sum >= Forever || strings.ContainsAny(rest, "0123456789") {
-		l := Marked()
-		l.Words = text
-		return l
+		return inWords(text)
 	}
 	precision := map[Duration]Duration{Day: Hour, Hour: Minute, Minute: Second, Second: Second}[largest]
 	return Lateness{IsKnown: true, Min: sum, Max: sum + precision - Second}
 }
 
-// FromCell reads a cell of a roster's column for lateness, which has a time, or says yes or no.
+// inWords returns the lateness of work about which there is only a text that cannot be read as a time.
+func inWords(text string) Lateness {
+	l := Marked()
+	l.Words = text
+	return l
+}
+
+// FromCell reads a cell of a roster's column for lateness, which has a time, or says yes or no. A negative time is what
+// a spreadsheet's formula gives for early work. Any other word beside a time may change its meaning, so it is not read.
 func FromCell(cell string) Lateness {
-	text := strings.ToLower(clockPattern().ReplaceAllString(cell, "${1}h ${2}m ${3}s")) // Gradescope's form
+	text := strings.ToLower(clockPattern().ReplaceAllString(cell, "${1}${2}h ${3}m ${4}s")) // Gradescope's form
 	if d, isTime := ParseDuration(text); isTime {
 		return By(d)
+	}
+	if _, isEarly := ParseDuration(strings.TrimSuffix(strings.TrimLeft(text, "-−"), " early")); isEarly {
+		return By(0)
+	}
+	if _, isOfMoodle := ParseDuration(strings.TrimSuffix(text, " late")); isOfMoodle {
+		return FromWorksheet(cell)
 	}
 	switch strings.Trim(text, "0:.,-–— ") {
 	case "", "n", "no", "false", "on time", "on-time", "ontime", "not late", "early", "none":
@@ -108,5 +120,5 @@ func FromCell(cell string) Lateness {
 	case "unknown", "n/a", "?":
 		return Lateness{}
 	}
-	return FromWorksheet(cell)
+	return inWords(cell)
 }

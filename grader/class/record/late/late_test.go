@@ -25,7 +25,8 @@ func TestWhatACellSays(t *testing.T) {
 	for cell, want := range map[string]Lateness{
 		"": By(0), "On time": By(0), "N": By(0), "0.0": By(0), "-": By(0), "FALSE": By(0), "00:00:00": By(0),
 		"yes": Marked(), "Late": Marked(), "Unknown": {}, "25:53:07": By(93187), "2 days": By(2 * Day),
-		"1 day late": between(Day, Day+Hour), "2 Tage 3 Stunden später": between(51*Hour, 52*Hour),
+		"1 day late": between(Day, Day+Hour), "2d (excused)": words("2d (excused)"),
+		"-2h": By(0), "−4d": By(0), "-26:00:00": By(0), "2 hours early": By(0), "not 2d late": words("not 2d late"),
 		"1 hour late": between(Hour, Hour+Minute), "15 mins 40 secs late": By(940),
 		"2": words("2"), "1.5 days": words("1.5 days"), "2 päivää myöhässä": words("2 päivää myöhässä"),
 		"1 year 2 days late": words("1 year 2 days late"),
@@ -94,6 +95,7 @@ func TestAGroupHasTheRangeOfItsMembers(t *testing.T) {
 func TestTheSentenceOfAnOldReleaseIsConverted(t *testing.T) {
 	for text, want := range map[string]Lateness{
 		`""`: {}, `"late"`: Marked(), `"26:03:00"`: By(93780), `"1 day late"`: FromWorksheet("1 day"),
+		`"2 Tage 3 Stunden später"`:      {IsKnown: true, Min: 51 * Hour, Max: 52*Hour - 1},
 		`{"known":true,"min":5,"max":5}`: By(5),
 	} {
 		var got Lateness

@@ -18,5 +18,8 @@ func FromOldRelease(sentence string) Lateness {
 	if sentence == "" {
 		return Lateness{}
 	}
-	return FromCell(sentence)
+	if l := FromCell(sentence); l.Words == "" {
+		return l
+	}
+	return FromWorksheet(sentence) // It may be in any language of Moodle.
 }
