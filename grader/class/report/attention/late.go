@@ -18,6 +18,9 @@ import (
 
 // This file has the questions about late work. A late rule leaves only those that it would have to guess.
 
+// anyNumber stands in a printed command for points that only the instructor can know.
+const anyNumber = "N"
+
 // lateTopics returns the topics about late work.
 func lateTopics() []topic {
 	return []topic{
@@ -100,6 +103,8 @@ func askHowLate(r StudentRecord) []Question {
 		return r.askForLateness(problem, advice)
 	case s.ScoreIfLatest == nil:
 		return nil
+	case s.Late.Words != "":
+		problem = fmt.Sprintf("%q cannot be read as a time", s.Late.Words)
 	case s.Late.IsOfGroup:
 		problem += ", since the members have different due dates"
 	case s.Late.Min == 0:
@@ -150,13 +155,14 @@ func askReplacedByLateWork(r StudentRecord) []Question {
 			deduct = nil // It would take the version's lateness twice.
 		}
 		if score := version.Score(deduct, r.terms); score > 0 {
-			has := "has"
+			has, points := "has", r.pointsArgument(score)
 			if !r.terms.Rule.CostsTheSame(version.Late.Min, version.Late.Max) {
 				has = "was " + version.Late.Range() + " too, and has at most"
+				points = anyNumber
 			}
 			problem := fmt.Sprintf("%s; the earlier version %s %s points", s.Late, has, score)
 			q := question(decision.KeyReplacedByLateWork, r.message(problem, ""))
-			q.EarlierScore = r.pointsArgument(score)
+			q.EarlierScore = points
 			return []Question{q}
 		}
 	}
@@ -187,7 +193,7 @@ func askStaleDeduction(r StudentRecord) []Question {
 	}
 	asked := r.askIf(applies, decision.KeyStaleDeduction, problem)
 	for i := range asked {
-		asked[i].NewDeduction = "N"
+		asked[i].NewDeduction = anyNumber
 		if r.terms.Rule != nil {
 			asked[i].NewDeduction = "0"
 		}
@@ -226,7 +232,8 @@ func (c Concern) lateChoices(out string) (all []Choice) {
 		}
 		if e.EarlierScore != "" {
 			const note = "The earlier version counts"
-			offer(e, "to count the earlier version:", false, "--points", e.EarlierScore, "--note", note)
+			isExample := e.EarlierScore == anyNumber
+			offer(e, "to count the earlier version:", isExample, "--points", e.EarlierScore, "--note", note)
 		}
 		if e.CanExcuse {
 			offer(e, "to excuse the lateness:", false, "--late", "0")
@@ -235,7 +242,7 @@ func (c Concern) lateChoices(out string) (all []Choice) {
 		case c.isHeldByRule(e.ID):
 		case e.NewDeduction == "0":
 			offer(e, "to leave it to the rule:", false, "--deduct", "0")
-		case e.NewDeduction == "N":
+		case e.NewDeduction == anyNumber:
 			offer(e, "to deduct N points instead:", true, "--undo", "--deduct", "N", "--note", "Handed in late")
 		}
 	}
@@ -257,13 +264,15 @@ func (class Index) lateRemarks() (remarks []string) {
 			"so the late rule applies only where you decide with --late")
 	}
 	counts := map[result.Points]int{}
-	tooLate, held := 0, 0
+	tooLate, set, held := 0, 0, 0
 	holds := Holds(class)
 	for _, s := range class.Summaries {
 		switch step := s.Steps.OfRule(); {
-		case s.PointsSet || !s.Late.IsLate() && step.Kind == "":
+		case !s.Late.IsLate() && step.Kind == "":
 		case holds[s.ID] != nil:
 			held++
+		case s.PointsSet:
+			set++
 		case step.Kind == assessment.TooLate:
 			tooLate++
 		default:
@@ -280,6 +289,9 @@ func (class Index) lateRemarks() (remarks []string) {
 	}
 	if tooLate > 0 {
 		parts = append(parts, fmt.Sprintf("%d too late for any points", tooLate))
+	}
+	if set > 0 {
+		parts = append(parts, fmt.Sprintf("%d with points set by hand", set))
 	}
 	if held > 0 {
 		parts = append(parts, fmt.Sprintf("%d held", held))

@@ -28,6 +28,7 @@ func TestWhenTheLateRuleHoldsAScore(t *testing.T) {
 		"a worksheet's 1 day": {late: late.FromWorksheet("1 day"), want: "from 16 to 18"},
 		"Canvas's mark": {late: late.Marked(),
 			want: "from 0 to 20; a late policy in Canvas would deduct again"},
+		"a text":                  {late: late.FromCell("1w"), want: `"1w" cannot be read as a time`},
 		"a mark and --late":       {late: late.Marked(), decided: excuse},
 		"a mark and points":       {late: late.Marked(), decided: points},
 		"a member has more time":  {late: onTime.With(late.By(late.Day)), want: "different due dates"},
@@ -92,6 +93,9 @@ func TestWhatAHoldOfLateWorkOffers(t *testing.T) {
 		"one for another fault": {
 			now: tooLate, earlier: late.By(0), decided: deduct,
 			want: []string{"--points 18" + count, "--accept"},
+		},
+		"the earlier version has only a mark": {
+			now: tooLate, earlier: mark, want: []string{"--points N" + count, "--accept"},
 		},
 		"a deduction, in doubt": {
 			seen: hour, now: hour, inSheet: tooLate, decided: deduct,
