@@ -106,6 +106,22 @@ func (m *StoredState) StoredRoster() *collect.Roster {
 	return roster
 }
 
+// RosterWithNewLateness returns the file of the stored roster if its lateness has been edited since, and otherwise "".
+// Moodle's worksheet does not count, because a later download of it may be about files that have not been downloaded.
+func (m *StoredState) RosterWithNewLateness() string {
+	file := m.RosterFile()
+	content, err := folder.ReadRegularFile(file)
+	if err != nil || bytes.Equal(content, m.RosterCopy.Content) {
+		return ""
+	}
+	now, nowErr := collect.ParseRoster(file, content)
+	stored, storedErr := collect.ParseRoster(file, m.RosterCopy.Content)
+	if nowErr != nil || storedErr != nil || now.IsWorksheet() || !now.List.ChangesLateness(stored.List) {
+		return ""
+	}
+	return file
+}
+
 // IfNewerRoster returns the path of a sheet if it is another download of the stored roster, and otherwise "". Under
 // another name, that must be a worksheet with all of the roster's students, since a section's would drop the others.
 func (m *StoredState) IfNewerRoster(sheet string) string {

@@ -209,7 +209,7 @@ type studentRecords struct {
 }
 
 // matchStudents matches the submissions with the roster. It reuses that of the last run, unless a
-// flag or a new settings file replaces it. The flag --roster "" discards that roster.
+// flag or a new settings file replaces it, or its lateness has been edited. The flag --roster "" discards that roster.
 func matchStudents(cfg config.Config, state *session.StoredState, found collect.Listing) (s studentRecords, err error) {
 	if cfg.Origin("roster") == config.FromLastRun {
 		cfg.Roster = "" // selects the stored copy
@@ -219,7 +219,7 @@ func matchStudents(cfg config.Config, state *session.StoredState, found collect.
 	}
 	isDiscarded := cfg.Roster == "" && cfg.Origin("roster") == config.FromFlag
 	if !isDiscarded {
-		s.roster, err = state.Roster(cfg.Roster)
+		s.roster, err = state.Roster(cmp.Or(cfg.Roster, state.RosterWithNewLateness()))
 	}
 	if err != nil && cfg.Origin("roster") == config.FromFile {
 		err = fmt.Errorf("%s: %w", cfg.Where("roster"), err)

@@ -12,7 +12,7 @@ import (
 )
 
 // CheckSettingsApplied returns an error if the scores in an output folder are not those that the assignment now gives,
-// because its settings file or its cases were written or edited after the last batch.
+// because its settings file, its cases or its roster's lateness were written or edited after the last batch.
 func CheckSettingsApplied(out string) error {
 	e, err := findEdits(out)
 	if err != nil {
@@ -26,6 +26,11 @@ func CheckSettingsApplied(out string) error {
 			`to apply them, %s; to keep the scores, run batch with --config ""`
 		advice := attention.BatchAdvice(e.file)
 		return usage.Errorf(text, textfmt.Visible(e.file.Path), out, config.KeyNames(e.keys), advice)
+	}
+	state := session.LoadState(out)
+	if roster := state.RosterWithNewLateness(); roster != "" && state.Previous.Late != nil {
+		const text = "the lateness in %s has changed since %s was graded; run batch again"
+		return usage.Errorf(text, textfmt.Visible(roster), out)
 	}
 	if e.isOld {
 		return nil

@@ -1,6 +1,7 @@
 package gradesheet
 
 import (
+	"isrgrade/grader/class/record/late"
 	"isrgrade/internal/inputfile"
 )
 
@@ -25,6 +26,20 @@ func (r *Roster) Reopened() map[string]bool {
 		}
 	}
 	return ids
+}
+
+// ChangesLateness reports whether r says something else about the lateness of any of its students than earlier does.
+func (r *Roster) ChangesLateness(earlier *Roster) bool {
+	before := map[string]late.Lateness{}
+	for at, student := range earlier.list.Students {
+		before[earlier.person(at).ID] = student.Status.Late
+	}
+	for at, student := range r.list.Students {
+		if student.Status.Late != before[r.person(at).ID] {
+			return true
+		}
+	}
+	return false
 }
 
 // ParseRoster reads the content of a roster's file. Errors in it are *inputfile.Error.
