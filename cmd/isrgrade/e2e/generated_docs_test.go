@@ -121,13 +121,18 @@ func TestIntegrationDocumentsShowAReportInColor(t *testing.T) {
 	home := t.TempDir()
 	printed := callInEnv(t, []string{withSearch, "HOME=" + home, "XDG_CACHE_HOME="}, "", "check", program).out
 	checkContains(t, colorCode.ReplaceAllString(text.String(), ""), strings.Split(printed, "\n")...)
-	checkGenerated(t, "docs/pictures/report.svg", terminalSVG("$ isrgrade check "+program+"\n"+text.String()))
+	// The program's path is too long for the picture, so it gets the name that the README uses.
+	shorten := strings.NewReplacer(program, "leader.py", filepath.Base(program), "leader.py")
+	shown := shorten.Replace("$ isrgrade check " + program + "\n" + text.String())
+	if long := regexp.MustCompile(`.{81,}`).FindString(colorCode.ReplaceAllString(shown, "")); long != "" {
+		t.Errorf("the picture would cut off the line %q", long)
+	}
+	checkGenerated(t, "docs/pictures/report.svg", terminalSVG(shown))
 }
 
 // terminalSVG draws text of 80 columns with its color codes.
 func terminalSVG(text string) string {
 	const lineHeight = 18
-	text = regexp.MustCompile(`(?m)^([^\x1b\n]{80})([^\x1b\n])`).ReplaceAllString(text, "$1\n$2")
 	lines := strings.Split(strings.TrimSpace(text), "\n")
 	svg := fmt.Sprintf(`<svg xmlns="http://www.w3.org/2000/svg" width="710" height="%[1]d" viewBox="0 0 710 %[1]d">
 <style>text{font:14px Menlo,Consolas,"DejaVu Sans Mono",monospace;white-space:pre;fill:#d4d8de}
