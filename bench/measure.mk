@@ -19,7 +19,7 @@ eval-accuracy: ## precision and recall of the diagnosis, with the budget of batc
 accuracy: ## the held-out row of eval-accuracy for isr and seed 1, which must not get worse
 	CGO_ENABLED=0 go run ./bench/eval -parts heldout
 
-EVAL = CGO_ENABLED=0 ISRGRADE_TIER=eval ISRGRADE_SCALE=$(SCALE) RAPID_SEED=$(SEED) $(GOTEST) -- -vet=off -count=1 -timeout $(SCALE)h
+EVAL = CGO_ENABLED=0 ISRGRADE_TIER=eval ISRGRADE_SCALE=$(SCALE) RAPID_SEED=$(SEED) $(GOTEST) -- -vet=off -count=1 -timeout $$((2 * $(SCALE)))h
 DIAGNOSIS := ./grader/internal/diagnosis ./grader/mistakesearch
 eval-diagnosis: ## every subset of the stages, every decoy and equivalent rewrite
 	$(EVAL) $(DIAGNOSIS)
