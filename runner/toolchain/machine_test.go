@@ -156,6 +156,10 @@ func TestIntegrationCourseProgramBuildsAndReportsItsRisks(t *testing.T) {
 			if got := run(t, r, p, ""); got != "42\n" || !strings.Contains(notes, test.note) || (notes == "") != (test.note == "") {
 				t.Errorf("printed %q with risks %q; want 42 and %q", got, notes, test.note)
 			}
+			// The course does not publish the standards of its hosted grader.
+			if strings.Contains(test.note, "-standard") && !strings.Contains(notes, "hosted grader probably uses") {
+				t.Errorf("the risks %q present the hosted grader's standard as a fact", notes)
+			}
 			if test.slug == "go" { // in a class too
 				prepare(t, r, toolchain.Submission{Path: path})
 			}
