@@ -19,10 +19,9 @@ import (
 // A Request holds the arguments of "isrgrade decide".
 type Request struct {
 	IDs []string // the students, named as in [Scope.Only]; they need not have a submission
-	// Adjustment holds the parts to set: points or a deduction, the lateness, a program, a note.
-	// A part that it leaves empty
-	// keeps its earlier value, except that Points replaces a deduction. Without Undo, a deduction is refused if it
-	// would replace points or another deduction.
+	// Adjustment holds the parts to set: points or a deduction, the lateness, a program, a note. A part that it leaves
+	// empty keeps its earlier value, except that Points replaces a deduction. Without Undo, a deduction is refused if
+	// it would replace points or another deduction.
 	Adjustment decision.Adjustment
 	IsPercent  bool // the number in Adjustment is a percentage, and not points of the assignment
 	Undo       bool // remove the students' decisions before setting Adjustment, which may then be empty
@@ -57,6 +56,7 @@ type Effect struct {
 	Program       string // the program that the decision chooses; "" if isrgrade chooses
 	Pending       bool   // the decision chooses a program that only the next run will grade
 	KeepsOldFiles bool   // the student has handed in again, and the request has accepted the score of the old files
+	LacksLateRule bool   // the request has made the work late, and no rule deducts points for that
 	// KeptNote is the note of an earlier decision, which the student still sees. It is set only if the score has changed.
 	KeptNote string
 	Scaled   string // a text that converts After to the grade sheet's maximum; "" if that is the same
@@ -132,6 +132,9 @@ func (s decider) addCommands(
 		}
 		effect.Pending = effect.Pending && !s.hasResultOf(student, effect.Program)
 		effect.KeepsOldFiles = request.Adjustment.Reviewed && !student.IsAbsent() && s.Store.Rows.HasNewer(student.ID)
+		if delay := request.Adjustment.Late; delay != nil {
+			effect.LacksLateRule = *delay > 0 && m.Late == nil
+		}
 		if effect.After != nil && request.Adjustment.ChangesGrade() {
 			effect.Scaled = describeScaled(*effect.After, m.Total, sheetMaxima)
 		}

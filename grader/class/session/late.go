@@ -32,7 +32,7 @@ func (u *Update) MatchLateness() {
 			hasNewer := row.Submission.IsNewer
 			isSame := last.Files == s.Keys[submission.ID].Content
 			switch {
-			case isSame && (!submission.Late.IsKnown || s.keepsEarlierVersion(row, last.Late)):
+			case isSame && (!submission.Late.IsStated() || s.keepsEarlierVersion(row, last.Late)):
 				submissions[i].Late = last.Late
 			case !isSame && last.Files != "" && u.hasSameWorksheet && !hasNewer && s.Scope.Late != nil:
 				submissions[i].Late = late.Lateness{} // The worksheet is about the files that these have replaced.

@@ -102,6 +102,9 @@ func Effects(w io.Writer, outDir, note string, all []decide.Effect, done session
 		if effect.KeepsOldFiles {
 			notes = append(notes, "the newer submission in Moodle stays ungraded; to grade it, download the submissions again and run batch")
 		}
+		if effect.LacksLateRule {
+			notes = append(notes, "the last batch had no late rule, so lateness itself costs no points")
+		}
 		if effect.KeptNote != "" {
 			notes = append(notes, `the student still sees the note "`+effect.KeptNote+`", which --note "" removes`)
 		}

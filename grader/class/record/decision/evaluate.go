@@ -17,7 +17,8 @@ type Status struct {
 
 // Or returns s, with the lateness of an earlier status where that is all that is known, or is the same but exact.
 func (s Status) Or(earlier Status) Status {
-	if !s.Late.IsKnown || earlier.Late.IsExact() && !s.Late.Contradicts(earlier.Late) {
+	isLessExact := s.Late.IsKnown && earlier.Late.IsExact() && !s.Late.Contradicts(earlier.Late)
+	if !s.Late.IsStated() || isLessExact {
 		s.Late = earlier.Late
 	}
 	return s

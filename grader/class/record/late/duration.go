@@ -118,7 +118,7 @@ func FromCell(cell string) Lateness {
 	case "y", "yes", "true", "late", "x":
 		return Marked()
 	case "unknown", "n/a", "?":
-		return Lateness{}
+		return Lateness{Words: cell}
 	}
 	return inWords(cell)
 }

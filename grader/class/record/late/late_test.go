@@ -24,7 +24,8 @@ func TestWhatACellSays(t *testing.T) {
 	words := func(text string) Lateness { return Lateness{IsKnown: true, Min: 1, Max: Forever, Words: text} }
 	for cell, want := range map[string]Lateness{
 		"": By(0), "On time": By(0), "N": By(0), "0.0": By(0), "-": By(0), "FALSE": By(0), "00:00:00": By(0),
-		"yes": Marked(), "Late": Marked(), "Unknown": {}, "25:53:07": By(93187), "2 days": By(2 * Day),
+		"yes": Marked(), "Late": Marked(), "Unknown": {Words: "Unknown"},
+		"25:53:07": By(93187), "2 days": By(2 * Day),
 		"1 day late": between(Day, Day+Hour), "2d (excused)": words("2d (excused)"),
 		"-2h": By(0), "−4d": By(0), "-26:00:00": By(0), "2 hours early": By(0), "not 2d late": words("not 2d late"),
 		"1 hour late": between(Hour, Hour+Minute), "15 mins 40 secs late": By(940),
@@ -82,6 +83,7 @@ func TestAGroupHasTheRangeOfItsMembers(t *testing.T) {
 		{By(Day), By(Day), "1 day late", true},
 		{By(Day), Lateness{}, "1 day late", true},
 		{Lateness{}, By(Day), "1 day late", true},
+		{FromCell("N/A"), By(Day), "1 day late", true},
 		{By(0), By(Day), "up to 1 day late", true},
 		{By(2 * Day), By(Day), "1 day to 2 days late", true},
 		{By(0), By(Day).AtMost(), "up to 1 day late", false},

@@ -14,7 +14,7 @@ type Lateness struct {
 	Max     Duration `json:"max"` // [Forever] if the platform gives no limit
 	// IsOfGroup is set if the range comes from the different due dates of a group's members.
 	IsOfGroup bool `json:"group,omitempty"`
-	// Words is what the platform says about late work, if that cannot be read as a time.
+	// Words is what the source says about the work, if that cannot be read as a time. It may say that it does not know.
 	Words string `json:"words,omitempty"`
 	// Due and HandedIn are the student's due date and the time of the work, in Unix time; 0 if unknown.
 	Due      int64 `json:"due,omitempty"`
@@ -49,6 +49,9 @@ func (l Lateness) AtMost() Lateness {
 	return l
 }
 
+// IsStated reports whether a source has said anything about the work, even that its lateness is unknown.
+func (l Lateness) IsStated() bool { return l.IsKnown || l.Words != "" }
+
 // IsLate reports whether the work is certainly late, at least for one member of a group.
 func (l Lateness) IsLate() bool { return l.Min > 0 || l.IsOfGroup }
 
@@ -68,8 +71,11 @@ func (l Lateness) Contradicts(other Lateness) bool {
 
 // With returns the lateness of a group's work, given that of a further member.
 func (l Lateness) With(member Lateness) Lateness {
-	if !l.IsKnown || !member.IsKnown {
-		return cmp.Or(l, member)
+	if !l.IsKnown {
+		return cmp.Or(member, l)
+	}
+	if !member.IsKnown {
+		return l
 	}
 	if l.Due != member.Due {
 		l.Due = 0

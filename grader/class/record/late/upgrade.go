@@ -18,7 +18,7 @@ func FromOldRelease(sentence string) Lateness {
 	if sentence == "" {
 		return Lateness{}
 	}
-	if l := FromCell(sentence); l.Words == "" {
+	if l := FromCell(sentence); !l.IsKnown || l.Words == "" {
 		return l
 	}
 	return FromWorksheet(sentence) // It may be in any language of Moodle.

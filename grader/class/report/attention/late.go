@@ -18,7 +18,7 @@ import (
 
 // This file has the questions about late work. A late rule leaves only those that it would have to guess.
 
-// anyNumber stands in a printed command for points that only the instructor can know.
+// anyNumber is the placeholder, in a printed command, for points that only the instructor can know.
 const anyNumber = "N"
 
 // lateTopics returns the topics about late work.
@@ -96,8 +96,11 @@ func askHowLate(r StudentRecord) []Question {
 	}
 	s := r.program()
 	problem := s.Late.Range()
+	isMissing := !s.Late.IsKnown && r.knowsLateness && s.Score > 0
 	switch {
-	case !s.Late.IsKnown && r.knowsLateness && s.Score > 0:
+	case isMissing && s.Late.IsStated():
+		return r.askForLateness(fmt.Sprintf("%q does not say whether the work is late", s.Late.Words), "")
+	case isMissing:
 		problem = "nothing says whether the graded version is late"
 		const advice = "run batch with the submissions and the sheet of the same moment"
 		return r.askForLateness(problem, advice)

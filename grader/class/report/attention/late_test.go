@@ -36,6 +36,8 @@ func TestWhenTheLateRuleHoldsAScore(t *testing.T) {
 		"an unknown due date":     {late: late.By(late.Day).AtMost(), want: "an override"},
 		"the route knows nothing": {},
 		"it knows only of others": {ben: onTime, want: "nothing says"},
+		"the cell does not know":  {late: late.FromCell("N/A"), ben: onTime, want: `"N/A" does not say`},
+		"no cell knows":           {late: late.FromCell("N/A"), ben: late.FromCell("N/A")},
 		"too late":                {late: tooLate},
 		"too late, after a score": {
 			late: tooLate, earlier: []decision.Version{{Earned: 9000, Late: late.By(late.Hour)}}, want: "has 16 points",
