@@ -98,7 +98,7 @@ func (r Request) meanings(old decision.Adjustment) []meaning {
 	onTop.Deduct = nil
 	return []meaning{
 		{"to deduct from the points that you set", onTop},
-		{"to deduct from the measured score instead", instead},
+		{"to deduct from the score without those points", instead},
 	}
 }
 

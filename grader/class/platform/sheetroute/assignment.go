@@ -82,7 +82,9 @@ func (c *column) readAssignment(class gradeplan.ClassWork, known uploaded.Rows) 
 func (c *column) statusOf(student gradesheet.StudentRow) gradeplan.Status {
 	status := student.Status
 	status.NeedsGrade = needsGrading.MatchString(student.Row.Text(c.at))
-	if c.list.ParticipantPrefix() == "" { // Only Moodle's worksheet is known to be about the newest work.
+	// Moodle's worksheet and the instructor's own list are about the newest work. Other sheets may be about any version.
+	isOwnCell := c.isPlain() && student.SubmissionID == "" && student.Commit == ""
+	if c.list.ParticipantPrefix() == "" && !isOwnCell {
 		status.Late = late.Lateness{}
 	}
 	return status
@@ -101,7 +103,7 @@ func (c *column) terms() planreport.Terms {
 			cell = ""
 		}
 		t.Grades = append(t.Grades, cell)
-		t.HasStatus = t.HasStatus || c.statusOf(student).Late.IsLate()
+		t.HasStatus = t.HasStatus || c.list.ParticipantPrefix() != "" && student.Status.Late.IsLate()
 	}
 	return t
 }

@@ -104,7 +104,7 @@ func (d Decision) outdated() Message {
 	changes := workChanges(d.Seen, d.Now, d.Total)
 	// A late rule follows the lateness by itself, unless the decision takes its place, or has done so before.
 	if !d.Now.HasRule || d.Points != nil || d.Late != nil || d.HasLateDoubt(KeyStaleDeduction) {
-		changes = append(changes, lateChange(d.Seen.Late, d.Now.Late)...)
+		changes = append(changes, lateChange(d.assumedLateness(), d.Now.Late)...)
 	}
 	changes = append(changes, draftChange(d.Seen.Draft, d.Now.Draft)...)
 	if d.Seen.Files != "" && d.Now.Files == "" {
@@ -121,6 +121,15 @@ func (d Decision) outdated() Message {
 		return Message{}
 	}
 	return Message{Problem: d.Does, Advice: strings.Join(changes, "; ")}
+}
+
+// assumedLateness returns the lateness that the decision was made for. A mere mark fits any time that is learned later,
+// so the time that the instructor has given takes its place then.
+func (d Decision) assumedLateness() late.Lateness {
+	if d.Late != nil && d.Seen.Late.Max == late.Forever && d.Now.Late.Max != late.Forever {
+		return late.By(*d.Late)
+	}
+	return d.Seen.Late
 }
 
 const filesChanged = "the files have changed"

@@ -161,13 +161,15 @@ func (s State) Programs() map[string]string {
 	return all
 }
 
-// DescribeHistory returns a line for each earlier version of a student's work, and then for each decision.
+// DescribeHistory returns a line for each earlier version of a student's work and each decision, in order of time.
 func (s Store) DescribeHistory(id string, total result.Total) []string {
 	var lines []string
-	for _, version := range s.Versions[id] {
-		lines = append(lines, version.historyLine(total))
-	}
+	versions := s.Versions[id]
 	for _, r := range slices.SortedStableFunc(slices.Values(s.History[id]), func(a, b Record) int { return a.Time.Compare(b.Time) }) {
+		for len(versions) > 0 && !versions[0].ReplacedAt.After(r.Time) {
+			lines = append(lines, versions[0].historyLine(total))
+			versions = versions[1:]
+		}
 		// A folder that took an override from another one made a record of its own too.
 		isRepeated := r.Kind == Overridden && r.From != "" && slices.ContainsFunc(s.History[id], func(own Record) bool {
 			return own.Kind == Overridden && own.From == "" && own.Adjustment.Equal(r.Adjustment)
@@ -176,6 +178,9 @@ func (s Store) DescribeHistory(id string, total result.Total) []string {
 		if !isRepeated && (r.Kind != Undone || !r.Time.IsZero()) {
 			lines = append(lines, r.historyLine(total))
 		}
+	}
+	for _, version := range versions {
+		lines = append(lines, version.historyLine(total))
 	}
 	return lines
 }

@@ -19,6 +19,12 @@ func TestTimesAreWrittenAsPeopleDo(t *testing.T) {
 	}
 }
 
+func TestOnlyASilentSourceStatesNothing(t *testing.T) {
+	if (Lateness{}).IsStated() || !By(0).IsStated() || !FromCell("?").IsStated() || FromOldRelease("?").IsKnown {
+		t.Error("want a time and a question mark to be statements, and only the time to be known")
+	}
+}
+
 func TestWhatACellSays(t *testing.T) {
 	between := func(from, below Duration) Lateness { return Lateness{IsKnown: true, Min: from, Max: below - 1} }
 	words := func(text string) Lateness { return Lateness{IsKnown: true, Min: 1, Max: Forever, Words: text} }

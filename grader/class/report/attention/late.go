@@ -159,7 +159,11 @@ func askReplacedByLateWork(r StudentRecord) []Question {
 		}
 		if score := version.Score(deduct, r.terms); score > 0 {
 			has, points := "has", r.pointsArgument(score)
-			if !r.terms.Rule.CostsTheSame(version.Late.Min, version.Late.Max) {
+			switch {
+			case !version.Late.IsKnown:
+				has = "may have been late too, and has at most"
+				points = anyNumber
+			case !r.terms.Rule.CostsTheSame(version.Late.Min, version.Late.Max):
 				has = "was " + version.Late.Range() + " too, and has at most"
 				points = anyNumber
 			}

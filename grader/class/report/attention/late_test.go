@@ -99,6 +99,9 @@ func TestWhatAHoldOfLateWorkOffers(t *testing.T) {
 		"the earlier version has only a mark": {
 			now: tooLate, earlier: mark, want: []string{"--points N" + count, "--accept"},
 		},
+		"nothing is known of the earlier version": {
+			now: tooLate, earlier: late.FromCell("N/A"), want: []string{"--points N" + count, "--accept"},
+		},
 		"a deduction, in doubt": {
 			seen: hour, now: hour, inSheet: tooLate, decided: deduct,
 			want: []string{"--late TIME"},
