@@ -23,7 +23,11 @@ type List struct {
 	Rows      []table.Row  // all rows below the header, except the rows of sums at the end
 	Students  []StudentRow // the rows that have an id
 	Worksheet Worksheet    // the indices of the columns that only Moodle's grading worksheet has
-	columns   columns
+	// HasOwnLateColumn is set if the column for lateness is the instructor's, and not one that a platform exports.
+	HasOwnLateColumn bool
+	// UnreadLateColumns has the headings that seem to be about lateness, if no column for it is read.
+	UnreadLateColumns []string
+	columns           columns
 	// In Moodle's grading worksheet, ids look like "Participant 501". participantPrefix holds that
 	// word, in the worksheet's language, and participants indexes the rows by the number. Both are
 	// empty for other tables.
@@ -43,6 +47,8 @@ type StudentRow struct {
 	// Status.Late is about the version of the work that Gradescope's SubmissionID, or Classroom 50's link to a Commit,
 	// names.
 	SubmissionID, Commit string
+	// LateCell is the cell from which [late.FromCell] has read Status.Late, with the unit that its heading gives.
+	LateCell string
 	// The remaining fields come from Moodle's grading worksheet.
 	Modified     string // the date of the submission's last change; "-" without a submission
 	FollowUp     bool   // the submission is newer than the grade
@@ -137,9 +143,11 @@ func (l *List) add(row table.Row) *inputfile.Error {
 		return inputfile.ErrorAt(row.Line, what, "put quotes around a cell that contains the separator")
 	}
 	c := l.columns
+	l.HasOwnLateColumn = c.late >= 0 && c.submissionID < 0 && c.commit < 0
 	student := StudentRow{Row: row, Identifier: row.Text(c.identifier)}
 	if c.late >= 0 {
-		student.Status.Late = late.FromCell(row.Text(c.late))
+		student.LateCell = row.Text(c.late)
+		student.Status.Late = late.FromCell(student.LateCell)
 		student.SubmissionID, student.Commit = row.Text(c.submissionID), row.Text(c.commit)
 	}
 	student.Name = cmp.Or(row.Text(c.name), strings.TrimSpace(row.Text(c.firstName)+" "+row.Text(c.lastName)))

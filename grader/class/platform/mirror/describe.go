@@ -53,6 +53,7 @@ func (r reading) describe(earlier Earlier) *description {
 		}
 		if students.Index(d.Submissions, id) < 0 {
 			version := students.Version{Moodle: s.Work.Version(), Changed: s.Newest.TimeModified.Unix()}
+			version.Attempt = s.Work.Attempt
 			d.Submissions = append(d.Submissions, students.Student{ID: id, Program: folder, Version: version})
 			d.files[folder] = s.Work.Files()
 		}

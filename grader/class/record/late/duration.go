@@ -101,6 +101,7 @@ func inWords(text string) Lateness {
 
 // FromCell reads a cell of a roster's column for lateness, which has a time, or says yes or no. A negative time is what
 // a spreadsheet's formula gives for early work. Any other word beside a time may change its meaning, so it is not read.
+// The lateness of a cell that cannot be read is unknown, and has the cell as its Words.
 func FromCell(cell string) Lateness {
 	text := strings.ToLower(clockPattern().ReplaceAllString(cell, "${1}${2}h ${3}m ${4}s")) // Gradescope's form
 	if d, isTime := ParseDuration(text); isTime {
@@ -117,8 +118,9 @@ func FromCell(cell string) Lateness {
 		return By(0)
 	case "y", "yes", "true", "late", "x":
 		return Marked()
-	case "unknown", "n/a", "?":
-		return Lateness{Words: cell}
 	}
-	return inWords(cell)
+	return Lateness{Words: cell}
 }
+
+// HasTime reports whether a cell that [FromCell] can read gives a time, even 0, and not just yes or no.
+func HasTime(cell string) bool { return strings.ContainsAny(cell, "0123456789") }

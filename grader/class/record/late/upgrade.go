@@ -1,6 +1,10 @@
 package late
 
-import "encoding/json"
+import (
+	"encoding/json"
+	"slices"
+	"strings"
+)
 
 // UnmarshalJSON also converts the sentence that releases up to 3.0.0 stored.
 func (l *Lateness) UnmarshalJSON(text []byte) error {
@@ -18,7 +22,8 @@ func FromOldRelease(sentence string) Lateness {
 	if sentence == "" {
 		return Lateness{}
 	}
-	if l := FromCell(sentence); !l.IsKnown || l.Words == "" {
+	saysUnknown := slices.Contains([]string{"unknown", "n/a", "?"}, strings.ToLower(sentence))
+	if l := FromCell(sentence); l.IsKnown || saysUnknown {
 		return l
 	}
 	return FromWorksheet(sentence) // It may be in any language of Moodle.

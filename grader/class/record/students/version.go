@@ -13,6 +13,7 @@ type Version struct {
 	// Unix time.
 	Moodle  string `json:"moodle,omitempty"`
 	Changed int64  `json:"changed,omitempty"`
+	Attempt int    `json:"attempt,omitempty"` // the number of the attempts before this one
 
 	Upload int64  `json:"upload,omitempty"` // Canvas's highest number of an uploaded file
 	Commit string `json:"commit,omitempty"` // the commit that a clone has checked out
