@@ -14,7 +14,7 @@ export GOFLAGS := $(filter-out -trimpath,$(shell go env GOFLAGS)) -trimpath
 
 .PHONY: help help-measure build install install-check dist dist-check demo playground generate golden screenshot clean
 .PHONY: test integration integration-tests integration-oracle integration-kotlin integration-dotnet integration-wine race fuzz mutation
-.PHONY: student-check image-check consumers lint lint-python lint-support verify
+.PHONY: student-check image-check moodle consumers lint lint-python lint-support verify
 
 list-targets = grep -E '^[a-z-]+:.*\#\# ' $(1) | sed -E 's/:.*\#\# /\t/' | expand -t 16
 help:
@@ -97,6 +97,13 @@ out/.windows:
 integration-wine: out/.windows # check programs with the Windows builds of their tools under Wine; needs micromamba
 	CGO_ENABLED=0 ISRGRADE_TIER=integration ISRGRADE_WINE_TOOLS="$$PWD/out/.windows" $(GOTEST) -- -vet=off -timeout 30m -run LanguagesUnderWine ./cmd/isrgrade/e2e
 
+# The test adds its courses and users to the site, and leaves them there.
+ISRGRADE ?= $(BIN)
+moodle: $(if $(filter $(BIN),$(ISRGRADE)),build) ## play a term for each row of a table of settings, on a Moodle on loopback
+	$(if $(and $(MOODLE_CONFIG),$(MOODLE_ADDRESS)),,$(error give MOODLE_CONFIG and MOODLE_ADDRESS; see contributing.md))
+	CGO_ENABLED=0 ISRGRADE='$(abspath $(ISRGRADE))' MOODLE_CONFIG='$(abspath $(MOODLE_CONFIG))' MOODLE_ADDRESS='$(MOODLE_ADDRESS)' \
+		go test -vet=off -count=1 -timeout 1h -run 'OnARealMoodle/$(ROWS)' ./internal/testing/realmoodle
+
 image-check: # build deploy/Dockerfile with docker or podman, and grade each language in it
 	.ci/image-check
 
@@ -138,10 +145,11 @@ lint: lint-python lint-support ## gofmt, go vet, go fix, staticcheck
 	CGO_ENABLED=0 go fix -diff $(OUR_PACKAGES)
 	CGO_ENABLED=0 go run honnef.co/go/tools/cmd/staticcheck@v0.8.2 $(OUR_PACKAGES)
 
-lint-support: # the compilers' warnings on the Java, C and JavaScript that isrgrade embeds
+lint-support: # the compilers' warnings on the Java, C and JavaScript that isrgrade embeds, and on the tests' PHP
 	gcc -Wall -Wextra -Werror -fsyntax-only runner/source/sourceline/support/debug.c
 	node --check runner/source/sourceline/support/loop.cjs
 	for file in runner/driver/node/*.cjs; do node --check $$file || exit 1; done
+	php -l internal/testing/realmoodle/testdata/term.php
 	javac --release 8 -Xlint:all,-options -Werror -d out/.lint-java runner/driver/*.java
 	javac --release 11 -Xlint:all,-options -Werror -d out/.lint-java runner/source/sourceline/support/IsrgradeLoop.java
 
