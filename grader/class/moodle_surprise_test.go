@@ -293,7 +293,7 @@ func TestAClassIsWrittenFourAtATimeWithFewRequests(t *testing.T) {
 	if _, verified, err := c.trySend(t.Context(), gradeplan.Choices{}); err != nil || !verified.HasArrived() {
 		t.Fatal(err, verified.Unsent)
 	}
-	const forTheClass = 2*9 + 1 // It is read twice, and the course's limit once.
+	const forTheClass = 2*10 + 1 // It is read twice, and the course's limit once.
 	if requests, areas := len(c.site.Requests()), c.site.DraftAreas(); requests > forTheClass+4*size || areas > 4 {
 		t.Errorf("%d requests and %d draft areas for %d students", requests, areas, size)
 	}

@@ -158,5 +158,5 @@ func (b *Grades) RememberMoodle(
 	if err := b.Remember(record, tracks); err != nil {
 		return err
 	}
-	return book.Log.Settle(r)
+	return book.Settle(r)
 }

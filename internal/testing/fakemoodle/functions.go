@@ -44,6 +44,7 @@ func functions() map[string]function {
 		"core_grades_get_gradable_users":         {"courseid", "groupid onlyactive", (*Site).gradableUsers},
 		"core_group_get_activity_allowed_groups": {"cmid", "userid", (*Site).allowedGroups},
 		"core_group_get_activity_groupmode":      {"cmid", "", (*Site).groupMode},
+		"core_group_get_course_user_groups":      {"", "courseid userid groupingid", (*Site).userGroups},
 		"gradereport_user_get_grade_items":       {"courseid", "userid groupid", (*Site).gradeItems},
 		"tool_mobile_call_external_functions":    {"requests", "", (*Site).callSeveral},
 

@@ -174,7 +174,7 @@ func (s *Site) updateGradebook(st *student, g *grade) {
 		st.gradebook = ""
 	}
 	if st.gradebook != "" {
-		st.gradebook = decimal(number(g.points) * s.settings.Factor)
+		st.gradebook = decimal(min(number(g.points)*s.settings.Factor+s.settings.Offset, s.settings.Max))
 	}
 	handedIn := s.attempt(s.ownerOf(st), g.attempt).modified
 	if st.gradebook != "" && s.lateness(st, handedIn) > 0 {

@@ -36,7 +36,7 @@ func (s *Site) courseModule(arguments) (any, *failure) {
 	module := object{
 		"id": s.settings.Module, "course": CourseID, "module": 1, "name": assignmentName, "modname": "assign",
 		"instance": AssignmentID, "section": 1, "sectionnum": 0, "groupingid": 0,
-		"groupmode": bit(s.settings.Section != ""),
+		"groupmode": modeNumber(s.storedMode()),
 	}
 	grading := object{"area": "submissions", "method": nil}
 	if s.settings.Rubric {
@@ -56,28 +56,14 @@ func (s *Site) courses(arguments) (any, *failure) {
 	return object{"courses": []object{course}, "warnings": []object{}}, nil
 }
 
-func (s *Site) groupMode(arguments) (any, *failure) {
-	return object{"groupmode": bit(s.settings.Section != ""), "warnings": []object{}}, nil
-}
-
-func (s *Site) allowedGroups(arguments) (any, *failure) {
-	names := s.groups
-	if s.settings.Section != "" {
-		names = []string{s.settings.Section}
-	}
-	var groups []object
-	for _, name := range names {
-		groups = append(groups, object{"id": s.groupID(name), "name": name, "description": "", "courseid": CourseID})
-	}
-	seesAll := s.settings.Section == "" && !s.settings.NoRights
-	return object{"groups": groups, "canaccessallgroups": seesAll, "warnings": []object{}}, nil
-}
-
 // assignments lists another assignment first, so that a client must look for its own.
 func (s *Site) assignments(args arguments) (any, *failure) {
 	if args["courseids[0]"] != "" && !args.lists("courseids", CourseID) {
 		noRights := warning("course", "2", "User is not enrolled or does not have requested capability")
 		return object{"courses": []object{}, "warnings": noRights}, nil
+	}
+	if name := args["capabilities[0]"]; name != "" && !s.hasCapability(name) {
+		return object{"courses": []object{}, "warnings": []object{}}, nil
 	}
 	other := s.describeAssignment()
 	maps.Copy(other, object{"id": s.settings.Module, "cmid": AssignmentID, "name": "Essay", "grade": 3, "duedate": 0})
@@ -93,13 +79,14 @@ func (s *Site) describeAssignment() object {
 	described := object{
 		"id": AssignmentID, "cmid": set.Module, "course": CourseID, "name": assignmentName, "timemodified": 0,
 		"grade": s.gradeType(), "gradepenalty": bit(set.LatePenalty > 0),
-		"duedate": unix(set.Due), "allowsubmissionsfromdate": 0, "cutoffdate": 0, "timelimit": 0,
+		"duedate": unix(set.Due), "allowsubmissionsfromdate": 0, "cutoffdate": unix(set.CutOff),
+		"timelimit":     set.TimeLimit,
 		"nosubmissions": 0, "submissiondrafts": bit(set.SubmitButton),
 		"sendstudentnotifications": bit(!set.NoNotifications),
 		"teamsubmission":           bit(set.Teams), "requireallteammemberssubmit": 0, "teamsubmissiongroupingid": 0,
 		"blindmarking": bit(set.Blind), "revealidentities": bit(s.revealed), "hidegrader": 0,
 		"attemptreopenmethod": set.reopenMethod(), "maxattempts": set.Attempts, "preventsubmissionnotingroup": 0,
-		"markingworkflow": bit(set.Workflow), "markingallocation": 0, "markinganonymous": 0,
+		"markingworkflow": bit(set.Workflow), "markingallocation": bit(set.Allocation), "markinganonymous": 0,
 		"configs": s.pluginConfigs(),
 	}
 	if set.Release < "5" {

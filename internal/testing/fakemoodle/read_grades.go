@@ -58,7 +58,7 @@ func (s *Site) gradeItems(args arguments) (any, *failure) {
 }
 
 func (s *Site) gradebookUsers(user, group int) ([]*student, *failure) {
-	if s.settings.Section != "" && group != 0 && group != s.groupID(s.settings.Section) {
+	if group != 0 && !s.showsGroup(s.settings.CourseGroupMode, group) {
 		return nil, errNotInGroup
 	}
 	if user == 0 {
@@ -72,7 +72,7 @@ func (s *Site) gradebookUsers(user, group int) ([]*student, *failure) {
 	if st.Unconfirmed {
 		return nil, errUnconfirmed
 	}
-	if !s.inSight(st) {
+	if !s.showsStudent(s.settings.CourseGroupMode, st) {
 		return nil, errNotInGroup
 	}
 	return []*student{st}, nil

@@ -11,7 +11,7 @@ func (s *Site) listParticipants(args arguments) (any, *failure) {
 		return nil, errNoView
 	}
 	group := args.int("groupid")
-	if s.settings.Section != "" && group != s.groupID(s.settings.Section) {
+	if !s.showsGroup(s.mode(), group) {
 		return []object{}, nil
 	}
 	students := slices.DeleteFunc(s.listed(), func(st *student) bool {
@@ -80,12 +80,12 @@ func (s *Site) getParticipant(args arguments) (any, *failure) {
 		return nil, errNoView
 	case st == nil || s.hides(st):
 		return nil, errNotInCourse
-	case s.filteredOut(st) || !s.inSight(st):
+	case s.filteredOut(st) || !s.inSight(st) || !s.inActiveGroup(st):
 		return nil, errFilteredOut
 	}
 	row := s.describeParticipant(st)
 	maps.Copy(row, object{
-		"blindmarking": s.blind(), "allowsubmissionsfromdate": 0, "cutoffdate": 0,
+		"blindmarking": s.blind(), "allowsubmissionsfromdate": 0, "cutoffdate": unix(s.settings.CutOff),
 		"duedate": unix(s.due(st)), "duedatestr": s.due(st).UTC().Format("2 January 2006, 3:04 PM"),
 	})
 	return row, nil
@@ -155,7 +155,10 @@ func (s *Site) enrolledUsers(args arguments) (any, *failure) {
 }
 
 func (s *Site) gradableUsers(args arguments) (any, *failure) {
-	isListed := func(st *student) bool { return !st.Suspended || args.int("onlyactive") == 0 && !s.settings.NonEditing }
+	listsSuspended := args.int("onlyactive") == 0 && !s.settings.NonEditing
+	isListed := func(st *student) bool {
+		return (!st.Suspended || listsSuspended) && s.showsStudent(s.settings.CourseGroupMode, st)
+	}
 	return object{"users": s.usersWhere(isListed), "warnings": []object{}}, nil
 }
 

@@ -27,6 +27,7 @@ import (
 //	hand-in NAME FILE... FIELD=VALUE...
 //	                              hand in files as Work; FILE:PATH gives one another name
 //	remove NAME, attempt NAME     remove the work, or allow another attempt
+//	re-enroll NAME                drop the course, and enroll again
 //	grade NAME POINTS, comment NAME TEXT, feedback NAME FILE
 //	                              let the colleague type a grade or a comment, or add a file
 //	lock NAME, unlock NAME, override NAME POINTS, workflow NAME STATE, reveal
@@ -148,6 +149,8 @@ func (s *script) changeStudent(command string, id int, args []string) func() {
 		return func() { s.HandIn(id, work) }
 	case "remove":
 		return func() { s.RemoveWork(id) }
+	case "re-enroll":
+		return func() { s.Reenroll(id) }
 	case "attempt":
 		return func() { s.AllowAttempt(id) }
 	case "lock", "unlock":

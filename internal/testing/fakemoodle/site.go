@@ -42,18 +42,22 @@ type Settings struct {
 
 	Release string // "5.1.10" by default; one before 5 has no late penalties
 
-	Max      float64
-	Due      time.Time
-	Scale    bool // the grade is a scale, and not points
-	Rubric   bool
-	Teams    bool // students hand in as groups
-	Attempts int  // the most attempts, or -1 for no limit
+	Max       float64
+	Due       time.Time
+	CutOff    time.Time
+	TimeLimit int  // in seconds
+	Scale     bool // the grade is a scale, and not points
+	Rubric    bool
+	Teams     bool // students hand in as groups
+	Attempts  int  // the most attempts, or -1 for no limit
 	// Reopen says when a grade opens another attempt: "automatic" (the default if there are several), "manual",
 	// or "untilpass", which does so below Pass.
 	Reopen   string
 	Pass     float64
 	Blind    bool // see also [Site.Reveal]
 	Workflow bool
+	// Allocation shows a non-editing teacher only the students with [Student.Allocated].
+	Allocation bool
 	// LocksReleased keeps a grade that is released, or ready for release, from being changed, as Moodle 5.3 does.
 	LocksReleased bool
 	// LatePenalty is the percentage of Max that the gradebook deducts for late work. An empty attempt counts as handed
@@ -62,6 +66,7 @@ type Settings struct {
 	SubmitButton bool    // students must press Submit; see [Work.Draft]
 	Outcome      bool    // the grading form also has a rating; see [Site.Rate]
 	Factor       float64 // by which the gradebook multiplies a grade; 1 by default
+	Offset       float64 // what it then adds, up to Max
 
 	OnlineText      bool
 	NoFeedbackFiles bool
@@ -72,11 +77,18 @@ type Settings struct {
 	MaxBytes        int  // the course's limit on a file; saving a form drops a larger one
 	MaxCalls        int  // a proxy gives up on a request with more calls
 
-	Section        string // if set, the teacher sees only the students of this section
-	StatusFilter   bool   // the teacher has left the filter "Not submitted" on in the browser
-	ListsSuspended bool   // the teacher has once ticked "Include suspended participants"
-	NonEditing     bool   // the teacher has the role "Non-editing teacher"
-	NoRights       bool   // the user who logs in is a student
+	// Section has the teacher's sections, separated by commas. With one, she may not access all groups.
+	Section string
+	// A group mode is "none", "separate" or "visible". That of the assignment is "separate" if only Section is set.
+	GroupMode, CourseGroupMode string
+	ForcesGroupMode            bool // that of the course applies to the assignment too
+	AllGroups                  bool // the teacher may access all groups, despite Section or NonEditing
+	SeesSuspended              bool // the same for viewing suspended users
+
+	StatusFilter   bool // the teacher has left the filter "Not submitted" on in the browser
+	ListsSuspended bool // the teacher has once ticked "Include suspended participants"
+	NonEditing     bool // the teacher has the role "Non-editing teacher"
+	NoRights       bool // the user who logs in is a student
 	ServiceOff     bool
 	SingleSignOn   bool // the password is refused; see [Site.LaunchLink]
 }

@@ -17,6 +17,7 @@ type Student struct {
 	Section     string
 	Due         time.Time // an override of the assignment's due date
 	Extension   time.Time
+	Allocated   bool // the teacher is the student's marker
 	Suspended   bool // the enrolment is
 	LostFiles   bool // Moodle lists the files of the submission, but cannot find them
 	Unconfirmed bool // the account is, so that Moodle gives neither its status nor its gradebook
@@ -58,6 +59,12 @@ func (s *Site) Enroll(new Student) int {
 func (s *Site) ChangeStudent(id int, edit func(*Student)) {
 	defer s.lock()()
 	edit(&s.mustFind(id).Student)
+}
+
+// Reenroll lets a student drop the course and enroll again. The gradebook loses the grade, and the assignment keeps it.
+func (s *Site) Reenroll(id int) {
+	defer s.lock()()
+	s.mustFind(id).gradebook = ""
 }
 
 // Participant returns the N of a student's "Participant N". Moodle allocates these numbers only when it first needs
@@ -120,11 +127,7 @@ func (s *Site) team(st *student) []*student {
 
 // hides reports whether a student is left out for being suspended.
 func (s *Site) hides(st *student) bool {
-	return st.Suspended && (!s.settings.ListsSuspended || s.settings.NonEditing)
-}
-
-func (s *Site) inSight(st *student) bool {
-	return s.settings.Section == "" || st.Section == s.settings.Section
+	return st.Suspended && (!s.settings.ListsSuspended || !s.hasCapability("moodle/course:viewsuspendedusers"))
 }
 
 // listed returns the students of the teacher's grading table.

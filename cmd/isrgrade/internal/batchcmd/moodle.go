@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/urfave/cli/v2"
 
@@ -20,6 +21,7 @@ import (
 	"isrgrade/grader/class/platform/mirror"
 	"isrgrade/grader/class/platform/moodle"
 	"isrgrade/grader/class/session"
+	"isrgrade/internal/osfile"
 	"isrgrade/internal/suggest"
 )
 
@@ -56,6 +58,10 @@ func updateMirror(c *console.Console, ctx *cli.Context, cfg config.Config, state
 			"downloads the class into %s, also if --only lets it grade just one student"
 		return usage.Errorf(text, collect.MirrorOf("OUT"))
 	}
+	worksheet, err := worksheetOf(cfg)
+	if err != nil {
+		return usage.Wrap(err)
+	}
 	session, err := moodlelogin.Open(ctx.Context, c, moodlelogin.TargetOf(cfg))
 	if err != nil {
 		return err
@@ -64,6 +70,7 @@ func updateMirror(c *console.Console, ctx *cli.Context, cfg config.Config, state
 	progress := display.NewBatchProgress(c.Stderr)
 	defer progress.Finish()
 	from := mirror.Source{Client: session.Client, Address: session.Address, Progress: progress.Downloaded}
+	from.Worksheet = worksheet
 	err = moodlelogin.Explain(exit.ClassError(batch.UpdateMirror(ctx.Context, out, from)))
 	if errors.As(err, new(moodle.Error)) && !errors.As(err, new(usage.Error)) {
 		return fmt.Errorf("%w; no result has changed, and the same command goes on from here", err)
@@ -71,12 +78,31 @@ func updateMirror(c *console.Console, ctx *cli.Context, cfg config.Config, state
 	return err
 }
 
+// worksheetOf returns the roster if that is a grading worksheet, and otherwise the zero value. The mirror keeps what it
+// takes from one, so that of the last run is not read again.
+func worksheetOf(cfg config.Config) (mirror.Worksheet, error) {
+	if cfg.Roster == "" || cfg.Origin("roster") == config.FromLastRun {
+		return mirror.Worksheet{}, nil
+	}
+	roster, err := collect.ReadRoster(cfg.Roster)
+	if err != nil && cfg.Origin("roster") == config.FromFlag {
+		return mirror.Worksheet{}, err
+	}
+	if err != nil || !roster.IsWorksheet() { // A settings file may still name the roster of the route with files.
+		return mirror.Worksheet{}, nil
+	}
+	saved := time.Now().Add(-osfile.Age(cfg.Roster))
+	return mirror.Worksheet{Rows: roster.Listed().List().Students, Saved: saved}, nil
+}
+
 // mirrorStudents returns the students as Moodle lists them, which takes the place of any other roster.
 func mirrorStudents(
 	cfg config.Config, state *session.StoredState, found collect.Listing,
 ) (s studentRecords, err error) {
 	if cfg.Roster != "" {
-		state.Notes = append(state.Notes, "the students come from Moodle, so the roster "+cfg.Roster+" is not read")
+		const text = "the students come from Moodle, so the roster %s counts only if it is a grading worksheet, " +
+			"and only for lateness that the web service hides"
+		state.Notes = append(state.Notes, fmt.Sprintf(text, cfg.Roster))
 	}
 	s.roster, s.unmatched, err = found.MirrorRoster()
 	return s, err

@@ -194,9 +194,12 @@ func noteTitle(kind moodleroute.NoteKind) string {
 		moodleroute.Unrevealed:       "grades that reach the gradebook once you reveal the students' identities",
 		moodleroute.Unreleased:       "grades that remain to be released in the marking workflow",
 		moodleroute.Penalized:        "grades that Moodle's late penalty has lowered",
+		moodleroute.Raised:           "grades that the gradebook raises, as you have accepted",
 		moodleroute.GradebookDiffers: "grades that the gradebook does not have; look at its item for the assignment",
 		moodleroute.GradebookUnseen: "grades that are in the assignment; the course's user report does not show " +
 			"whether the gradebook has them",
+		moodleroute.GradebookRefused: "grades that are checked only in the assignment, because this account may not " +
+			"see these students in the gradebook",
 		moodleroute.Hidden: "grades that the gradebook hides from the students",
 	}[kind]
 }

@@ -15,11 +15,13 @@ import (
 	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/cmd/isrgrade/internal/moodlelogin"
+	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class/grades"
 	"isrgrade/grader/class/platform/gradeplan"
 	"isrgrade/grader/class/platform/moodle"
 	"isrgrade/grader/class/platform/moodleroute"
+	"isrgrade/grader/class/session"
 	"isrgrade/internal/suggest"
 	"isrgrade/internal/textfmt"
 )
@@ -84,20 +86,38 @@ func newMoodleJob(c *console.Console, ctx *cli.Context, book grades.Grades) (*mo
 			"For Moodle, run %s, and then batch without a folder of submissions"
 		return nil, usage.Errorf(text, textfmt.Visible(ctx.String("results")), suggest.Example("init --moodle ADDRESS"))
 	}
+	if err := checkAddress(book); err != nil {
+		return nil, usage.Wrap(err)
+	}
 	j := &moodleJob{c: c, ctx: ctx, book: book, choices: choices(ctx)}
 	if !ctx.IsSet("scale") {
 		j.choices.Scale = book.LastFlags().Scale
 	}
 	target := moodlelogin.Target{Address: book.MoodleAddress(), Source: book.Folder()}
-	session, err := moodlelogin.Open(ctx.Context, c, target)
+	login, err := moodlelogin.Open(ctx.Context, c, target)
 	if err != nil {
 		return nil, err
 	}
-	j.moodle, err = book.ReadMoodle(ctx.Context, session.Client, config.FindTrack)
-	if err == nil && book.Run.Late != nil && j.moodle.Live.GradePenalty == moodle.Yes {
+	j.moodle, err = book.ReadMoodle(ctx.Context, login.Client, config.FindTrack)
+	if err != nil {
+		return nil, exit.ClassError(moodlelogin.Explain(err))
+	}
+	if book.Run.Late != nil && j.moodle.Live.GradePenalty == moodle.Yes {
 		return nil, moodlelogin.TwoPenalties(cmp.Or(book.Run.Config.Path, config.FileName))
 	}
-	return j, exit.ClassError(moodlelogin.Explain(err))
+	c.PrintNotes(j.moodle.Live.Notes())
+	return j, nil
+}
+
+// checkAddress refuses the results of another assignment than their settings file now names.
+func checkAddress(book grades.Grades) error {
+	file := setup.LastFile(session.LoadState(book.Folder()))
+	cfg, _ := config.Load(file.Path, "") // A file that is gone names no assignment.
+	address, err := moodle.ParseAddress(cfg.Moodle)
+	if err != nil {
+		return nil
+	}
+	return book.Run.CheckMoodle(book.Folder(), address.String())
 }
 
 func (j *moodleJob) plan() (moodleroute.Result, error) {

@@ -30,6 +30,8 @@ type Status struct {
 
 	NeedsGrade   bool // the platform shows a mark for ungraded work in place of the grade, or beside it
 	MayHideGrade bool // the student may have a grade, although the platform shows none
+	// IsLostInGradebook is set if the assignment has a grade that the gradebook should have too, and lacks.
+	IsLostInGradebook bool
 	// HasChangedWork is set if the platform knows that its work is not the version that was graded.
 	HasChangedWork bool
 	// EarlierGrade is the grade of an earlier attempt that the gradebook still has, if the newest attempt has none.
@@ -76,7 +78,7 @@ const (
 	DueUnknown DueState = iota
 	DueAhead
 	DueOff    // an override has removed the date
-	DuePassed // or the assignment has none
+	DuePassed // or the assignment has none, and no cut-off date is ahead
 )
 
 // DueAt returns the facts about a student's own date, and that of the class. A zero time stands for no date.

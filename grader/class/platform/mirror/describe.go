@@ -1,14 +1,12 @@
 package mirror
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
 	"isrgrade/grader/class/platform/gradeplan"
 	"isrgrade/grader/class/platform/moodle"
 	"isrgrade/grader/class/platform/planreport"
-	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/internal/intake/downloadname"
 	"isrgrade/internal/lists"
@@ -19,9 +17,10 @@ import (
 
 // A reading is a class as Moodle showed it at one time.
 type reading struct {
-	class *moodle.ClassState
-	due   map[int64]time.Time // each student's own date; it lacks those that could not be read
-	now   time.Time
+	class     *moodle.ClassState
+	dates     map[int64]moodle.Dates // each student's own; it lacks those that could not be read
+	now       time.Time
+	worksheet Worksheet
 }
 
 // A description is an index with the rest of a mirror's content.
@@ -33,7 +32,7 @@ type description struct {
 
 // describe returns what the mirror of a class must hold.
 func (r reading) describe(earlier Earlier) *description {
-	d := &description{Title: r.class.Name, files: map[string][]moodle.File{}}
+	d := &description{Title: r.class.Name, Notes: r.class.Notes(), files: map[string][]moodle.File{}}
 	people := earlier.People(r.class)
 	section := new(Section)
 	statuses := r.statuses()
@@ -59,7 +58,10 @@ func (r reading) describe(earlier Earlier) *description {
 		}
 		submission := &d.Submissions[students.Index(d.Submissions, id)]
 		addAuthor(submission, person, s, r.class.TeamSubmission)
-		d.addStatus(submission, s, r, earlier)
+		d.addStatus(submission, s, people[s.UserID], r, earlier)
+	}
+	if r.class.TimeLimit > 0 {
+		d.Notes = append(d.Notes, "the assignment has a time limit, which isrgrade does not read; only due dates count")
 	}
 	if r.class.IsPartial {
 		d.Section = section
@@ -95,9 +97,9 @@ func sizeOf(files []moodle.File) (size int64) {
 // statuses returns the status of each student of the class.
 func (r reading) statuses() (all []gradeplan.Status) {
 	for _, s := range r.class.Students {
-		var own *time.Time
-		if due, isKnown := r.due[s.UserID]; isKnown {
-			own = &due
+		var own *moodle.Dates
+		if dates, isKnown := r.dates[s.UserID]; isKnown {
+			own = &dates
 		}
 		all = append(all, StatusOf(r.class.Assignment, s, own, r.now))
 	}
@@ -123,29 +125,17 @@ func addAuthor(submission *students.Student, person students.Student, s moodle.P
 	submission.Aliases = []string{groupName(s)}
 }
 
-// addStatus notes whether the work is a draft, and how late it is for one of its authors. If that student's date
-// cannot be read, unchanged work stays as late as it was.
-func (d *description) addStatus(submission *students.Student, s moodle.Participant, r reading, earlier Earlier) {
+// addStatus notes whether the work is a draft, and how late it is for one of its authors.
+func (d *description) addStatus(
+	submission *students.Student, s moodle.Participant, person Identity, r reading, earlier Earlier,
+) {
 	if s.Work.IsDraft() {
 		d.Gaps.Drafts = lists.AppendNew(d.Gaps.Drafts, students.Person{ID: submission.ID})
 	}
-	due, isKnown := r.due[s.UserID]
-	own := late.Between(due, s.Work.TimeModified)
-	last := students.Index(earlier.Submissions, submission.ID)
-	switch {
-	case isKnown:
-	case last >= 0 && earlier.Submissions[last].Version.Moodle == submission.Version.Moodle:
-		own = earlier.Submissions[last].Late
-	default:
-		own = late.Between(r.class.DueDate, s.Work.TimeModified).AtMost()
+	var last students.Student
+	if at := students.Index(earlier.Submissions, submission.ID); at >= 0 {
+		last = earlier.Submissions[at]
 	}
-	submission.Late = submission.Late.With(own)
+	submission.Late = submission.Late.With(r.lateness(s, person, last))
 	submission.Late.HasPenalty = r.class.GradePenalty == moodle.Yes
-}
-
-// dueNote says why some due dates are unknown, and what follows from that.
-func dueNote(unknown int, err error) string {
-	const text = "the due date of %s cannot be read, so isrgrade calls no new work of theirs late, " +
-		"and gives no zero: %v"
-	return fmt.Sprintf(text, textfmt.Plural(unknown, "student", "students"), err)
 }

@@ -39,27 +39,28 @@ func TestWhatIsSaidOfAStudent(t *testing.T) {
 		version := students.Version{Moodle: s.Version()}
 		return []students.Student{{ID: "9", Late: late.FromCell("1 hour late"), Version: version}}
 	}
-	own := func(afterDue time.Duration) map[int64]time.Time { return map[int64]time.Time{5: due.Add(afterDue)} }
+	type dates = map[int64]moodle.Dates
+	own := func(afterDue time.Duration) dates { return dates{5: {Due: due.Add(afterDue)}} }
+	cutOff := func(afterDue time.Duration) dates { return dates{5: {CutOff: due.Add(afterDue)}} }
 	for name, c := range map[string]struct {
 		work    moodle.SubmissionRecord
-		due     map[int64]time.Time
+		due     dates
 		earlier []students.Student
 		want    facts
 	}{
-		"at the last second":      {work("submitted", 0, 1), own(0), nil, facts{}},
-		"late":                    {lateWork, own(0), nil, facts{late: "2 hours late"}},
-		"has more time":           {lateWork, own(3 * time.Hour), graded(lateWork), facts{}},
-		"has less time":           {work("submitted", 0, 1), own(-time.Minute), nil, facts{late: "1 min late"}},
-		"has no due date":         {lateWork, map[int64]time.Time{5: {}}, nil, facts{}},
-		"a draft":                 {work("draft", 0, 1), own(0), nil, facts{isDraft: true}},
-		"date unknown":            {lateWork, nil, nil, facts{late: "up to 2 hours late"}},
-		"date unknown, in time":   {work("submitted", 0, 1), nil, nil, facts{}},
-		"date unknown, same work": {lateWork, nil, graded(lateWork), facts{late: "1 hour late"}},
-		"date unknown, new work":  {lateWork, nil, graded(work("submitted", 0, 1)), facts{late: "up to 2 hours late"}},
-		"nothing":                 {moodle.SubmissionRecord{}, own(0), nil, facts{isMissing: true}},
+		"at the last second": {work("submitted", 0, 1), own(0), nil, facts{}},
+		"late":               {lateWork, own(0), nil, facts{late: "2 hours late"}},
+		"has more time":      {lateWork, own(3 * time.Hour), graded(lateWork), facts{}},
+		"has less time":      {work("submitted", 0, 1), own(-time.Minute), nil, facts{late: "1 min late"}},
+		"has no due date":    {lateWork, dates{5: {}}, nil, facts{}},
+		"a draft":            {work("draft", 0, 1), own(0), nil, facts{isDraft: true}},
+		"nothing":            {moodle.SubmissionRecord{}, own(0), nil, facts{isMissing: true}},
 		"nothing, has time": {moodle.SubmissionRecord{}, own(48 * time.Hour), nil,
 			facts{isMissing: true, noZero: true}},
 		"nothing, date unknown": {moodle.SubmissionRecord{}, nil, nil, facts{isMissing: true, noZero: true}},
+		"nothing, cut-off ahead": {moodle.SubmissionRecord{}, cutOff(48 * time.Hour), nil,
+			facts{isMissing: true, noZero: true}},
+		"nothing, cut-off passed": {moodle.SubmissionRecord{}, cutOff(0), nil, facts{isMissing: true}},
 		"only text": {work("submitted", 0, -1), own(0), nil,
 			facts{isMissing: true, note: students.TextAlone}},
 		"a huge file": {work("submitted", 0, 1<<30), own(0), nil,
@@ -67,10 +68,10 @@ func TestWhatIsSaidOfAStudent(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			class := &moodle.ClassState{
-				DueDate: due, Students: []moodle.Participant{{UserID: 5, Number: 9, Work: c.work}},
+				DueDate: c.due[5].Due, Students: []moodle.Participant{{UserID: 5, Number: 9, Work: c.work}},
 			}
 			class.Students[0].Submitted, class.Students[0].IsSuspended = moodle.No, moodle.No
-			d := reading{class, c.due, due.Add(24 * time.Hour)}.describe(Earlier{Submissions: c.earlier})
+			d := reading{class: class, dates: c.due, now: due.Add(24 * time.Hour)}.describe(Earlier{Submissions: c.earlier})
 			got := facts{isDraft: d.Gaps.Drafts != nil, noZero: d.Gaps.WithoutZero != nil}
 			if got.isMissing = d.Submissions == nil; got.isMissing {
 				got.note = d.Gaps.Missing[0].Note

@@ -13,9 +13,9 @@ func Features() gradeplan.Features {
 	return gradeplan.Features{ShowsWork: true, ShowsEnrollment: true, ShowsLockedGrades: true, EnforcesMax: true}
 }
 
-// StatusOf returns what Moodle says about a student's work and enrolment. The argument due is the student's own due
-// date, or nil if that is not known.
-func StatusOf(a moodle.Assignment, s moodle.Participant, due *time.Time, now time.Time) gradeplan.Status {
+// StatusOf returns what Moodle says about a student's work and enrolment. The student's own dates are nil if they are
+// not known.
+func StatusOf(a moodle.Assignment, s moodle.Participant, own *moodle.Dates, now time.Time) gradeplan.Status {
 	status := gradeplan.Status{Attempt: s.Newest.Attempt, IsReopened: s.Newest.Attempt > 0 && !s.Newest.HasWork()}
 	switch {
 	case s.Work.IsDraft():
@@ -33,9 +33,13 @@ func StatusOf(a moodle.Assignment, s moodle.Participant, due *time.Time, now tim
 	case moodle.No:
 		status.Enrollment = gradeplan.Enrolled
 	}
-	if due != nil {
-		status.Due = gradeplan.DueAt(*due, a.DueDate, now)
-	} else if s.Extension.After(now) {
+	switch {
+	case own != nil && own.Due.IsZero() && own.CutOff.After(now):
+		status.Due = gradeplan.DueAt(own.CutOff, a.CutOffDate, now)
+		status.Due.IsOwn = status.Due.IsOwn || !a.DueDate.IsZero()
+	case own != nil:
+		status.Due = gradeplan.DueAt(own.Due, a.DueDate, now)
+	case s.Extension.After(now):
 		status.Due = gradeplan.DueAt(s.Extension, a.DueDate, now)
 	}
 	if a.TeamSubmission {

@@ -29,8 +29,9 @@ const (
 
 // A Source is the assignment that a mirror copies.
 type Source struct {
-	Client  *moodle.Client
-	Address moodle.Address
+	Client    *moodle.Client
+	Address   moodle.Address
+	Worksheet Worksheet // the zero value if there is none
 	// Progress is called before the first submission is downloaded, and after each. The calls do not overlap.
 	Progress func(done, all int)
 }
@@ -55,20 +56,18 @@ func (from Source) update(ctx context.Context, dir string, earlier Earlier, isLa
 	if err := earlier.checkLinks(class); err != nil {
 		return err
 	}
-	due, dueErr := from.Client.DueDates(ctx, class.Assignment, class.Students...)
-	if moodle.IsLost(dueErr) {
-		return dueErr
+	dates, causes, err := from.Client.DueDates(ctx, class.Assignment, class.Students...)
+	if err != nil {
+		return err
 	}
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return err
 	}
-	d, err := from.fetch(ctx, dir, reading{class, due, time.Now()}, earlier, isLastReading)
+	d, err := from.fetch(ctx, dir, reading{class, dates, time.Now(), from.Worksheet}, earlier, isLastReading)
 	if err != nil {
 		return err
 	}
-	if dueErr != nil {
-		d.Notes = append(d.Notes, dueNote(len(class.Students)-len(due), dueErr))
-	}
+	d.Notes = append(d.Notes, d.dueNotes(causes)...)
 	if err := osfile.WriteFile(filepath.Join(dir, RosterFile), d.roster, 0o600); err != nil {
 		return err
 	}

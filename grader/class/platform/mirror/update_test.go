@@ -47,7 +47,8 @@ func (c course) tryUpdate() error {
 	client := moodle.NewClient(address.Site, c.Token())
 	client.Backoff = time.Microsecond
 	c.ClearRequests()
-	return Update(c.t.Context(), c.dir, Source{client, address, func(int, int) {}}, Earlier{})
+	from := Source{Client: client, Address: address, Progress: func(int, int) {}}
+	return Update(c.t.Context(), c.dir, from, Earlier{})
 }
 
 // expect updates the mirror, and checks its files and the number of downloads.

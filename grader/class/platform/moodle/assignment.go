@@ -17,6 +17,8 @@ type Assignment struct {
 	Name       string
 	MaxGrade   float64   `json:"grade"` // negative for a scale, and 0 if there are no grades
 	DueDate    time.Time // zero for none; see [Client.DueDates] for a student's own
+	CutOffDate time.Time // zero for none
+	TimeLimit  int64     // in seconds; 0 for none
 
 	TeamSubmission                     bool
 	BlindMarking, RevealIdentities     bool
@@ -32,7 +34,7 @@ type Assignment struct {
 	HasRubric   Flag   `json:"-"` // or a marking guide
 	GradeToPass string `json:"-"` // in the notation of the teacher's language, such as "0.00"; "" if unknown
 
-	HasSeparateGroups bool `json:"-"` // whether a teacher may be limited to some groups
+	Access `json:"-"`
 }
 
 type config struct{ Plugin, Subtype, Name, Value string }
@@ -65,12 +67,11 @@ func (a Assignment) CopiesTextToComment() bool {
 	return slices.Contains(a.Configs, config{"comments", "assignfeedback", "commentinline", "1"})
 }
 
-// Assignment reads the assignment of a course module, in two requests or three.
+// Assignment reads the assignment of a course module, and what limits the account in it.
 func (c *Client) Assignment(ctx context.Context, module int64) (Assignment, error) {
-	const separateGroups = 1
 	type modules struct {
 		CM struct {
-			Course, GroupMode  int64
+			Course, GroupingID int64
 			ModName, GradePass string
 			AdvancedGrading    []struct{ Method string }
 		}
@@ -97,9 +98,11 @@ func (c *Client) Assignment(ctx context.Context, module int64) (Assignment, erro
 			}
 			a.Name = html.UnescapeString(a.Name)
 			a.GradeToPass = found.CM.GradePass
-			a.HasSeparateGroups = found.CM.GroupMode == separateGroups
 			for _, area := range found.CM.AdvancedGrading {
 				a.HasRubric = flagOf(area.Method != "")
+			}
+			if a.Access, err = c.readAccess(ctx, a, found.CM.GroupingID); err != nil {
+				return Assignment{}, err
 			}
 			return c.withKnownPenalty(ctx, a)
 		}

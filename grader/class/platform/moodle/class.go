@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"html"
 	"slices"
 	"time"
@@ -17,8 +18,6 @@ type ClassState struct {
 	Numbers  []int64       // all values of [Participant.Number], also those of students who are not listed
 	// HidesNumbers is set if the teacher may not read the numbers, as a non-editing one may not.
 	HidesNumbers bool
-	// IsPartial is set if the teacher sees only some groups, so that the course may have further students.
-	IsPartial bool
 }
 
 // A Participant is a student of an assignment. Under blind marking, the name is "Participant N", and there is no
@@ -79,8 +78,8 @@ func (s Participant) With(status SubmissionStatus) Participant {
 	return s
 }
 
-// Class reads the assignment of a course module and its students. That takes seven requests, one more for each 100
-// students whose attempt was reopened, and a few more if the assignment has separate groups.
+// Class reads the assignment of a course module and its students. That takes eight requests, one more for each 100
+// students whose attempt was reopened, and a few more if the assignment has a group mode.
 func (c *Client) Class(ctx context.Context, module int64) (*ClassState, error) {
 	a, err := c.Assignment(ctx, module)
 	if err != nil {
@@ -98,23 +97,12 @@ func (c *Client) Class(ctx context.Context, module int64) (*ClassState, error) {
 
 // readStudents lists the participants. A teacher who is limited to some groups must ask for each of them.
 func (c *Client) readStudents(ctx context.Context, class *ClassState) error {
-	type allowed struct {
-		Groups             []struct{ ID int64 }
-		CanAccessAllGroups bool
-	}
-	groups := []struct{ ID int64 }{{0}} // stands for everybody
-	if class.HasSeparateGroups {
-		reply, err := c.read[allowed](ctx, "core_group_get_activity_allowed_groups", args{"cmid": class.Module})
-		if err != nil {
-			return err
-		}
-		if class.IsPartial = !reply.CanAccessAllGroups; class.IsPartial {
-			groups = reply.Groups
-		}
+	groups := []group{{}} // stands for everybody
+	if class.IsPartial {
+		groups = class.groups
 	}
 	for _, group := range groups {
-		arguments := args{"assignid": class.ID, "groupid": group.ID, "filter": "", "includeenrolments": 0}
-		students, err := c.read[[]Participant](ctx, "mod_assign_list_participants", arguments)
+		students, err := c.participants(ctx, class.Assignment, group.ID)
 		if err != nil {
 			return err
 		}
@@ -123,6 +111,9 @@ func (c *Client) readStudents(ctx context.Context, class *ClassState) error {
 			student.Number = max(student.RecordID, 0)
 			class.Students = append(class.Students, student)
 		}
+	}
+	if len(class.Students) == 0 && class.Part() != "" {
+		return fmt.Errorf("%w: %s", ErrNoStudents, class.Part())
 	}
 	if len(class.Students) == 0 {
 		return ErrNoStudents
@@ -134,26 +125,47 @@ func (c *Client) readStudents(ctx context.Context, class *ClassState) error {
 
 // readSuspensions finds out whose enrolment is suspended, or has ended.
 func (c *Client) readSuspensions(ctx context.Context, class *ClassState) error {
-	type user struct{ ID int64 }
-	only := args{"courseid": class.Course, "options[0][name]": "onlysuspended", "options[0][value]": 1}
-	fields := args{"options[1][name]": "userfields", "options[1][value]": "id"}
-	users, err := c.read[[]user](ctx, "core_enrol_get_enrolled_users", only, fields)
-	listsSuspended := err == nil
-	if errors.Is(err, ErrNoRights) { // A non-editing teacher can ask only for the active students.
-		var active struct{ Users []user }
-		arguments := args{"courseid": class.Course, "onlyactive": 1}
-		active, err = c.read[struct{ Users []user }](ctx, "core_grades_get_gradable_users", arguments)
-		users = active.Users
-	}
+	flags, ofOthers, err := c.suspensions(ctx, class.Assignment)
 	for i := range class.Students {
 		s := &class.Students[i]
+		s.IsSuspended = cmp.Or(flags[s.UserID], ofOthers)
 		if s.HasSuspendedAccount {
 			s.IsSuspended = Yes
-		} else if listsSuspended || len(users) > 0 { // Moodle lists nobody as active while it computes the gradebook.
-			s.IsSuspended = flagOf(slices.Contains(users, user{s.UserID}) == listsSuspended)
 		}
 	}
 	return unlessRefusal(err)
+}
+
+// suspensions returns whether some users are suspended, and whether the other participants are.
+func (c *Client) suspensions(ctx context.Context, a Assignment) (flags map[int64]Flag, ofOthers Flag, err error) {
+	type users []struct{ ID int64 }
+	each := func(all users, flag Flag) map[int64]Flag {
+		flags := map[int64]Flag{}
+		for _, user := range all {
+			flags[user.ID] = flag
+		}
+		return flags
+	}
+	only := args{"courseid": a.Course, "options[0][name]": "onlysuspended", "options[0][value]": 1}
+	fields := args{"options[1][name]": "userfields", "options[1][value]": "id"}
+	suspended, err := c.read[users](ctx, "core_enrol_get_enrolled_users", only, fields)
+	if err == nil {
+		return each(suspended, Yes), No, nil
+	}
+	if !errors.Is(err, ErrNoRights) { // A non-editing teacher may not ask that.
+		return nil, Unknown, err
+	}
+	seesSuspended, err := c.hasCapability(ctx, a, "moodle/course:viewsuspendedusers")
+	if err != nil {
+		return nil, Unknown, err
+	}
+	if !seesSuspended {
+		return nil, No, nil
+	}
+	// This list also lacks the students of other groups, and everybody while Moodle computes the gradebook.
+	arguments := args{"courseid": a.Course, "onlyactive": 1}
+	active, err := c.read[struct{ Users users }](ctx, "core_grades_get_gradable_users", arguments)
+	return each(active.Users, No), Unknown, err
 }
 
 // readFlags adds the participants' numbers, the extensions and the states of the workflow.

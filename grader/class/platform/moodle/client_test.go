@@ -175,12 +175,12 @@ func TestEachReplyOfABundleGoesToItsStudent(t *testing.T) {
 	for user := range int64(250) {
 		class = append(class, Participant{UserID: user + 1})
 	}
-	due, err := NewClient(server.URL, testToken).DueDates(t.Context(), Assignment{}, class...)
+	dates, _, err := NewClient(server.URL, testToken).DueDates(t.Context(), Assignment{}, class...)
 	if err != nil || requests.Load() != 3 {
 		t.Fatalf("got %v after %d requests; want 3", err, requests.Load())
 	}
 	for _, student := range class {
-		if got := due[student.UserID].Unix(); got != student.UserID {
+		if got := dates[student.UserID].Due.Unix(); got != student.UserID {
 			t.Errorf("user %d has the date of user %d", student.UserID, got)
 		}
 	}

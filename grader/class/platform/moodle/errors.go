@@ -23,6 +23,8 @@ const (
 	ErrNoRights          Error = "this account may not grade the assignment"
 	ErrUnknownAssignment Error = "Moodle has no such assignment"
 	ErrNoStudents        Error = "Moodle lists no student whom this account may grade"
+	ErrNoGroup           Error = "the assignment has separate groups, and this account is in none of them"
+	ErrOtherGroup        Error = "Moodle's web service gives this account only the due dates of one group"
 	ErrFilteredOut       Error = "Moodle hides the students who fail your filter on its page Submissions, so clear that"
 	ErrNotSaved          Error = "Moodle did not save the grade"
 	ErrRubric            Error = "the assignment on Moodle is graded by a rubric or a marking guide, " +
@@ -82,6 +84,7 @@ var (
 	errNoRecord    = fmt.Errorf("%w", ErrRefused) // an id is unknown
 	errNoParameter = fmt.Errorf("%w", ErrRefused)
 	errNoFile      = fmt.Errorf("%w; %w", ErrFileChanged, ErrRefused)
+	errNotInGroup  = fmt.Errorf("%w", ErrRefused)
 	errType        = fmt.Errorf("%w", ErrRefused) // PHP has met a value of the wrong type
 )
 
@@ -102,6 +105,8 @@ func (f failure) kind() error {
 		return ErrServiceOff
 	case "nopermissions", "nopermission", "requireloginerror", "nopermissiontoviewgrades":
 		return ErrNoRights
+	case "notingroup":
+		return errNotInGroup
 	case "userisfilteredout":
 		return ErrFilteredOut
 	case "invalidrecord", "invalidrecordunknown", "invalidcoursemodule":

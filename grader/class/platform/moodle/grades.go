@@ -66,6 +66,9 @@ type GradebookItem struct {
 	IsItemLocked Flag   `json:"locked"` // for all students
 
 	Outcomes []GradebookItem `json:"-"` // the further ratings in the assignment's grading form
+	// IsRefused is set if the account may not see the student in the gradebook, which follows the group mode of the
+	// course and not that of the assignment.
+	IsRefused bool `json:"-"`
 }
 
 func (c *Client) gradebookCall(a Assignment, user int64, into *Readings) bundledCall {
@@ -83,7 +86,14 @@ func (c *Client) gradebookCall(a Assignment, user int64, into *Readings) bundled
 		}
 		return nil
 	}
-	return c.about(user, "gradereport_user_get_grade_items", args{"courseid": a.Course}, into.Refusals, use)
+	call := c.about(user, "gradereport_user_get_grade_items", args{"courseid": a.Course}, into.Refusals, use)
+	return bundledCall{call.function, call.arguments, func(reply []byte) error {
+		if err := c.failureIn(reply); errors.Is(err, errNotInGroup) || errors.Is(err, ErrNoRights) {
+			into.Items[user] = GradebookItem{IsRefused: true}
+			return nil
+		}
+		return call.take(reply)
+	}}
 }
 
 // itemOf picks the assignment's item from those of a course.

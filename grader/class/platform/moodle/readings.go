@@ -17,7 +17,7 @@ type Query struct {
 
 // Readings answer a [Query]. The keys are user ids, and a map lacks what Moodle does not tell.
 type Readings struct {
-	Overrides map[int64]time.Time // the due dates without extensions; zero for none
+	Overrides map[int64]Dates // without extensions
 	Items     map[int64]GradebookItem
 	Statuses  map[int64]SubmissionStatus
 	Grades    map[int64]Grade
@@ -29,7 +29,7 @@ type Readings struct {
 // Read answers a query, with one request for 100 calls. After an error, it returns what it has read so far.
 func (c *Client) Read(ctx context.Context, a Assignment, q Query) (Readings, error) {
 	r := Readings{
-		Overrides: map[int64]time.Time{}, Items: map[int64]GradebookItem{}, Statuses: map[int64]SubmissionStatus{},
+		Overrides: map[int64]Dates{}, Items: map[int64]GradebookItem{}, Statuses: map[int64]SubmissionStatus{},
 		Refusals: map[int64]error{}, DueRefusals: map[int64]error{},
 	}
 	var calls []bundledCall

@@ -53,7 +53,7 @@ func TestASuspensionIsUnknownIfMoodleDoesNotTell(t *testing.T) {
 	for situation, replies := range map[string][]cannedReply{
 		"the service lacks the function":  {exception("accessexception")},
 		"the teacher may ask in no way":   {exception("nopermissions")},
-		"the gradebook is being computed": {exception("nopermissions"), {body: `{"users":[]}`}},
+		"the gradebook is being computed": {exception("nopermissions"), {body: `{"courses":[{}]}`}, {body: `{}`}},
 	} {
 		client, _ := serve(t, replies...)
 		class := &ClassState{Students: []Participant{{UserID: ada}, {UserID: ben, HasSuspendedAccount: true}}}
@@ -111,8 +111,9 @@ func TestTheDueDateIsTheLaterOfAnExtensionAndTheClasss(t *testing.T) {
 	site.ChangeStudent(ada, func(s *fakemoodle.Student) { s.Extension = due.Add(-time.Hour) })
 	site.ChangeStudent(ben, func(s *fakemoodle.Student) { s.Extension = due.Add(time.Hour) })
 	class := classOf(t, client)
-	dates, err := client.DueDates(t.Context(), class.Assignment, class.Students...)
-	if err != nil || !dates[ada].Equal(due) || !dates[ben].Equal(due.Add(time.Hour)) || !dates[cy].Equal(due) {
+	dates, _, err := client.DueDates(t.Context(), class.Assignment, class.Students...)
+	if err != nil || !dates[ada].Due.Equal(due) || !dates[ben].Due.Equal(due.Add(time.Hour)) ||
+		!dates[cy].Due.Equal(due) {
 		t.Errorf("got %v, %v", dates, err)
 	}
 }

@@ -92,44 +92,54 @@ func (c *Client) statusCall(a Assignment, user int64, into *Readings) bundledCal
 
 func (c *Client) dueDateCall(a Assignment, user int64, into *Readings) bundledCall {
 	type participant struct {
-		ID      int64
-		DueDate time.Time
+		ID                  int64
+		DueDate, CutOffDate time.Time
 	}
 	use := func(reply participant) error {
 		if reply.ID != user {
 			return c.errorOf(ErrBadReply, "a due date is not that of its student")
 		}
-		into.Overrides[user] = reply.DueDate
+		into.Overrides[user] = Dates{reply.DueDate, reply.CutOffDate}
 		return nil
 	}
 	arguments := args{"assignid": a.ID, "embeduser": 0}
 	return c.about(user, "mod_assign_get_participant", arguments, into.DueRefusals, use)
 }
 
-// DueDate returns a student's own due date, and reports whether that was read. It is the later of an extension and the
-// date that would apply without it, and zero if the student has none.
-func (r Readings) DueDate(s Participant) (due time.Time, isKnown bool) {
-	due, isKnown = r.Overrides[s.UserID]
-	if !due.IsZero() && s.Extension.After(due) {
-		return s.Extension, true
+// Dates are a student's own due date, and the date after which Moodle takes no work. A zero time stands for none.
+type Dates struct{ Due, CutOff time.Time }
+
+// DatesOf returns a student's own dates, and reports whether they were read. An extension moves each one that is earlier.
+func (r Readings) DatesOf(s Participant) (dates Dates, isKnown bool) {
+	dates, isKnown = r.Overrides[s.UserID]
+	extended := func(date time.Time) time.Time {
+		if !date.IsZero() && s.Extension.After(date) {
+			return s.Extension
+		}
+		return date
 	}
-	return due, isKnown
+	return Dates{extended(dates.Due), extended(dates.CutOff)}, isKnown
 }
 
-// DueDates reads each student's own due date; see [Readings.DueDate]. The map lacks those that cannot be read, and the
-// error then says why. [ErrFilteredOut], [ErrNoRights] and [ErrRefused] concern only some students.
-func (c *Client) DueDates(ctx context.Context, a Assignment, students ...Participant) (map[int64]time.Time, error) {
+// DueDates reads each student's own dates; see [Readings.DatesOf]. For those that cannot be read, causes says why.
+func (c *Client) DueDates(
+	ctx context.Context, a Assignment, students ...Participant,
+) (dates map[int64]Dates, causes map[int64]error, err error) {
 	var q Query
 	for _, student := range students {
 		q.DueDates = append(q.DueDates, student.UserID)
 	}
 	r, err := c.Read(ctx, a, q)
-	dates := map[int64]time.Time{}
-	for _, student := range students {
-		if due, isKnown := r.DueDate(student); isKnown {
-			dates[student.UserID] = due
-		}
-		err = cmp.Or(err, r.DueRefusals[student.UserID])
+	if IsLost(err) {
+		return nil, nil, err
 	}
-	return dates, err
+	dates, causes = map[int64]Dates{}, map[int64]error{}
+	for _, student := range students {
+		if own, isKnown := r.DatesOf(student); isKnown {
+			dates[student.UserID] = own
+		} else {
+			causes[student.UserID] = cmp.Or(r.DueRefusals[student.UserID], err)
+		}
+	}
+	return dates, causes, c.explainFiltered(ctx, a, causes)
 }

@@ -135,8 +135,7 @@ func (b *Book) read(ctx context.Context, q moodle.Query, all []*student) (moodle
 		}
 		s.Refusal = cmp.Or(r.Refusals[s.UserID], s.Refusal)
 		s.item = r.Items[s.UserID]
-		s.due, s.isDueKnown = r.DueDate(s.Participant)
-		s.dueRefusal = r.DueRefusals[s.UserID]
+		s.dates, s.isDueKnown = r.DatesOf(s.Participant)
 		s.setRecord(s.Status.Newest.Grade, b.grades[s.UserID])
 	}
 	return r, nil

@@ -49,8 +49,10 @@ func (s *student) forPlan(a moodle.Assignment) gradeplan.Recipient {
 	status := s.statusOf(a)
 	status.HasChangedWork = version != s.person.Graded && (s.person.Graded != "" || len(s.Work.Files()) > 0)
 	if s.isDueKnown && s.Work.HasWork() && !status.HasChangedWork { // Newer work says nothing about the graded one.
-		status.Late = late.Between(s.due, s.Work.TimeModified)
+		status.Late = late.Between(s.dates.Due, s.Work.TimeModified)
 	}
+	isKeptBack := a.IsBlind() || s.IsUnreleased(a)
+	status.IsLostInGradebook = grade.Points != nil && s.item.Grade.IsEmpty() && !isKeptBack
 	if grade.Points == nil && s.Newest.Attempt > 0 {
 		status.EarlierGrade = s.inGradebook()
 	}
@@ -61,13 +63,13 @@ func (s *student) forPlan(a moodle.Assignment) gradeplan.Recipient {
 }
 
 func (s *student) statusOf(a moodle.Assignment) gradeplan.Status {
-	var due *time.Time
+	var own *moodle.Dates
 	if s.isDueKnown {
-		due = &s.due
+		own = &s.dates
 	}
-	status := mirror.StatusOf(a, s.Participant, due, time.Now())
+	status := mirror.StatusOf(a, s.Participant, own, time.Now())
 	// Moodle's penalty takes the time at which an attempt was reopened for that of its work.
-	isInTime := s.isDueKnown && (s.due.IsZero() || !s.Newest.TimeModified.After(s.due))
+	isInTime := s.isDueKnown && (s.dates.Due.IsZero() || !s.Newest.TimeModified.After(s.dates.Due))
 	status.PenalizesEmptyAttempt = a.GradePenalty != moodle.No && !isInTime
 	// A release passes on only the newest attempt's grade. Under "untilpass", no attempt opens before the release.
 	status.LosesGradeOnReopening = s.IsUnreleased(a) && a.AttemptReopenMethod == "automatic"

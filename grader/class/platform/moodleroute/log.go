@@ -11,8 +11,9 @@ import (
 // A Log records each write before and after it is made, so that a command that was killed can be repeated. It is a
 // small file of its own, because storing a grade with the output folder's decisions rewrites the reports.
 type Log struct {
-	Receipts map[int64]Receipt      `json:"receipts"` // by user id
-	Save     func(object any) error `json:"-"`        // replaces the file
+	Receipts map[int64]Receipt      `json:"receipts"`       // by user id
+	HasCurve bool                   `json:"curve,omitzero"` // the instructor has accepted that the gradebook raises grades
+	Save     func(object any) error `json:"-"`              // replaces the file
 	// Keep stores files about a user in a new folder, and returns its name.
 	Keep func(user int64, files map[string][]byte) (string, error) `json:"-"`
 
@@ -21,7 +22,7 @@ type Log struct {
 
 // A Receipt is what was sent for one student.
 type Receipt struct {
-	// Base takes the place of the one that the output folder has, until [Log.Settle] is called.
+	// Base takes the place of the one that the output folder has, until [Book.Settle] is called.
 	Base uploaded.Base `json:"base,omitempty"`
 	Page string        `json:"page,omitempty"` // the digest of the last page that has arrived
 	// PageName and PageTime are those that Moodle has then listed for its file. Releases up to 3.0.0 stored none.
@@ -47,18 +48,15 @@ func (l *Log) update(all []*student, change func(at int, receipt *Receipt)) erro
 	return l.Save(l)
 }
 
-func (l *Log) forgetSurprises(answered []*student) error {
-	if answered == nil {
-		return nil
-	}
-	return l.update(answered, func(_ int, receipt *Receipt) { receipt.Surprise = nil })
-}
-
 // Settle forgets the grades, and the surprises that a plan answers, once the output folder has stored that plan.
-func (l *Log) Settle(r Result) error {
-	if err := l.forgetSurprises(r.answered); err != nil {
+func (b *Book) Settle(r Result) error {
+	if err := b.recordAnswers(r); err != nil {
 		return err
 	}
+	return b.Log.forgetGrades()
+}
+
+func (l *Log) forgetGrades() error {
 	hadGrades := false
 	for user, receipt := range l.Receipts {
 		hadGrades = hadGrades || receipt.Base != nil

@@ -42,8 +42,10 @@ const (
 	Unreleased
 	Stranded // kept back in an attempt that has been reopened since, so that no release passes it on
 	Penalized
+	Raised // by a curve that the instructor has accepted
 	GradebookDiffers
 	GradebookUnseen
+	GradebookRefused
 	Hidden
 )
 
@@ -65,6 +67,7 @@ func addNote(notes []Note, kind NoteKind, student string) []Note {
 
 // checkArrival compares the gradebook with each grade that is the final score.
 func (b *Book) checkArrival(r *Result) {
+	hasCurve := b.hasCurve(r.Plan)
 	for at, it := range r.Plan.Items {
 		if !it.HasScore && (it.Missing == nil || !it.Has(0)) || it.Outcome != gradeplan.Agrees || it.IsAccepted {
 			continue
@@ -73,6 +76,9 @@ func (b *Book) checkArrival(r *Result) {
 		kind, isNoted := b.arrivalOf(s, it)
 		if !isNoted || s.isRefused() {
 			continue
+		}
+		if kind == GradebookDiffers && hasCurve && b.isOnlyRaised(s) {
+			kind = Raised
 		}
 		label := s.label()
 		if kind == Penalized || kind == GradebookDiffers {
@@ -96,6 +102,8 @@ func (b *Book) arrivalOf(s *student, it gradeplan.Item) (kind NoteKind, isNoted 
 		return Unrevealed, true
 	case s.IsUnreleased(b.Live.Assignment):
 		return Unreleased, true
+	case s.item.IsRefused:
+		return GradebookRefused, true
 	case !s.item.Grade.IsShown:
 		return GradebookUnseen, true
 	case final != nil && *final < *it.Grade.Points && b.Live.GradePenalty == moodle.Yes && isLate:

@@ -33,7 +33,7 @@ type sender struct {
 // Send makes the writes of a plan, and calls progress before the first and after each. It then reads the class again,
 // so that the next [Book.Plan] shows what has arrived, and any [Surprise]. After an error, a new plan finishes the job.
 func (b *Book) Send(ctx context.Context, r Result, progress func(done, all int)) (Sent, error) {
-	if err := b.Log.forgetSurprises(r.answered); err != nil || r.Surprises != nil || r.Writes == nil {
+	if err := b.recordAnswers(r); err != nil || r.Surprises != nil || r.Writes == nil {
 		return Sent{}, err
 	}
 	s := &sender{Book: b, emptyDrafts: make(chan int64, maxWriters), all: len(r.Writes), progress: progress}

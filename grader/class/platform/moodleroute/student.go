@@ -3,7 +3,6 @@ package moodleroute
 import (
 	"cmp"
 	"math"
-	"time"
 
 	"isrgrade/grader/class/platform/moodle"
 	"isrgrade/grader/result"
@@ -17,11 +16,10 @@ type student struct {
 	record    moodle.Grade // that of the newest attempt, which may have only feedback
 	hasRecord bool
 	item      moodle.GradebookItem
-	// due is the student's own date, or zero for none. It is read for a student without work or with late
-	// work, and for all unless Moodle is known to have no penalty.
-	due        time.Time
+	// dates are the student's own. They are read for a student without work or with late work, and for all unless
+	// Moodle is known to have no penalty.
+	dates      moodle.Dates
 	isDueKnown bool
-	dueRefusal error
 }
 
 // setRecord takes the first of the grades that is for the newest attempt. In a group's assignment, the list of grades

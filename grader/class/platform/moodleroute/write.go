@@ -68,7 +68,8 @@ type basis struct {
 	submitted            moodle.Flag
 	grade, inGradebook   *result.Points
 	isLocked, isDueKnown bool
-	due, extension       time.Time
+	dates                moodle.Dates
+	extension            time.Time
 }
 
 func (b *Book) basesOf(all []*student) (bases []basis) {
@@ -76,7 +77,7 @@ func (b *Book) basesOf(all []*student) (bases []basis) {
 		_, grade := s.gradedAttempt(b.Live.Assignment)
 		bases = append(bases, basis{
 			work: s.Work.Version(), submitted: s.HasSubmitted(), grade: grade, inGradebook: s.inGradebook(),
-			isLocked: s.isLocked(), isDueKnown: s.isDueKnown, due: s.due, extension: s.Extension,
+			isLocked: s.isLocked(), isDueKnown: s.isDueKnown, dates: s.dates, extension: s.Extension,
 		})
 	}
 	return bases
