@@ -71,7 +71,8 @@ func TestWhatIsSaidOfAStudent(t *testing.T) {
 				DueDate: c.due[5].Due, Students: []moodle.Participant{{UserID: 5, Number: 9, Work: c.work}},
 			}
 			class.Students[0].Submitted, class.Students[0].IsSuspended = moodle.No, moodle.No
-			d := reading{class: class, dates: c.due, now: due.Add(24 * time.Hour)}.describe(Earlier{Submissions: c.earlier})
+			r := reading{class: class, dates: c.due, now: due.Add(24 * time.Hour)}
+			d := r.describe(Earlier{Submissions: c.earlier})
 			got := facts{isDraft: d.Gaps.Drafts != nil, noZero: d.Gaps.WithoutZero != nil}
 			if got.isMissing = d.Submissions == nil; got.isMissing {
 				got.note = d.Gaps.Missing[0].Note

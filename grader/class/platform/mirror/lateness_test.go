@@ -38,7 +38,8 @@ func TestHowLateWorkIsIfMoodleHidesTheDueDate(t *testing.T) {
 		"the same, and extended":   {last: graded(present, late.By(late.Hour)), extension: due, want: span{}},
 		"the same, never known":    {last: graded(present, late.Lateness{}), want: unknown},
 		"that of a group which she has joined": {
-			last: students.Student{Late: late.By(0), Version: students.Version{Moodle: present.Version()}}, want: unknown,
+			last: students.Student{Late: late.By(0), Version: students.Version{Moodle: present.Version()}},
+			want: unknown,
 		},
 		"new work": {last: graded(work("submitted", -time.Hour, 1), late.By(0)), want: unknown},
 

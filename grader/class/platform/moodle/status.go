@@ -109,7 +109,7 @@ func (c *Client) dueDateCall(a Assignment, user int64, into *Readings) bundledCa
 // Dates are a student's own due date, and the date after which Moodle takes no work. A zero time stands for none.
 type Dates struct{ Due, CutOff time.Time }
 
-// DatesOf returns a student's own dates, and reports whether they were read. An extension moves each one that is earlier.
+// DatesOf returns a student's own dates, and reports whether they were read. An extension postpones both.
 func (r Readings) DatesOf(s Participant) (dates Dates, isKnown bool) {
 	dates, isKnown = r.Overrides[s.UserID]
 	extended := func(date time.Time) time.Time {

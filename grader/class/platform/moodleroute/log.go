@@ -12,7 +12,7 @@ import (
 // small file of its own, because storing a grade with the output folder's decisions rewrites the reports.
 type Log struct {
 	Receipts map[int64]Receipt      `json:"receipts"`       // by user id
-	HasCurve bool                   `json:"curve,omitzero"` // the instructor has accepted that the gradebook raises grades
+	HasCurve bool                   `json:"curve,omitzero"` // see [Book.hasCurve]
 	Save     func(object any) error `json:"-"`              // replaces the file
 	// Keep stores files about a user in a new folder, and returns its name.
 	Keep func(user int64, files map[string][]byte) (string, error) `json:"-"`
