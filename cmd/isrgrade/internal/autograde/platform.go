@@ -52,7 +52,7 @@ func FindPlatform(name, visibility string, log io.Writer) (Platform, error) {
 				return report.WriteGradescopeFault(w, r.Error)
 			}
 			writeForInstructor(log, r)
-			options := s.lateOptions()
+			options := s.lateOptions(log)
 			options.Show, options.Hidden = s.Show, visibility
 			return report.WriteGradescope(w, r, options)
 		}

@@ -66,7 +66,7 @@ func run(c *console.Console, ctx *cli.Context) error {
 		return err
 	}
 	// Grading may drop the privileges that reading Gradescope's files takes.
-	graded := autograde.Submission{Late: autograde.GradescopeLateness(ctx.Args().First())}
+	graded := autograde.ReadGradescope(ctx.Args().First())
 	if judgeErr == nil {
 		var settings config.Settings
 		graded.Result, settings, judgeErr = gradeOnPlatform(c, ctx, cfg, platform, file)
