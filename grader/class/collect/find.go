@@ -72,7 +72,7 @@ func Find(dir string, except []string) (Listing, error) {
 		Submissions: submissionsOf(found.Submissions), TextSubmissions: submissionsOf(found.WithoutProgram),
 		Notes: found.Notes, OneFolder: found.OneFolder, remove: found.Remove,
 	}
-	class.readLateness()
+	class.readLateness(found.Submissions)
 	// intake.Find also calls the function above for folders inside submissions. Those are still graded, so
 	// do not report them as skipped.
 	class.Outputs = slices.DeleteFunc(outputs, func(path string) bool {

@@ -63,7 +63,7 @@ func readClassroom50(folder string, items []dirItem) (layoutResult, error) {
 		prefix = prefixBefore(users, clones[0], prefix)
 	}
 	found := layoutResult{submissions: cloneSubmissions(folder, clones, prefix), recognized: true}
-	found = found.withStrays("Classroom 50", folder, others)
+	found = found.withTable(folder, classroom50Scores).withStrays("Classroom 50", folder, others)
 	found.submissions = withIDsFromNames(found.submissions)
 	return found, nil
 }
@@ -75,15 +75,18 @@ func classroom50Users(file string) []string {
 	if err != nil {
 		return nil
 	}
-	rows, problem := table.Rows(text, ',')
-	if problem != nil || len(rows) == 0 || rows[0].Text(0) != "username" {
-		return nil
+	for _, separator := range table.Separators(text) {
+		rows, _ := table.Rows(text, separator) // The rows before a fault still identify the file.
+		if len(rows) == 0 || rows[0].Text(0) != "username" {
+			continue
+		}
+		users := []string{}
+		for _, row := range rows[1:] {
+			users = append(users, strings.ToLower(row.Text(0)))
+		}
+		return users
 	}
-	users := []string{}
-	for _, row := range rows[1:] {
-		users = append(users, strings.ToLower(row.Text(0)))
-	}
-	return users
+	return nil
 }
 
 // prefixBefore shortens the common prefix of the repository names, so that what follows it in the given

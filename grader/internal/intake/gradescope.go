@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"time"
 
 	"github.com/goccy/go-yaml"
 
@@ -26,6 +27,7 @@ const gradescopeMetadata = "submission_metadata.yml"
 // with a colon.
 type gradescopeRecord struct {
 	Submitters []gradescopeSubmitter `yaml:":submitters"`
+	CreatedAt  any                   `yaml:":created_at"` // of any type, so that a new format does not stop the grading
 }
 
 type gradescopeSubmitter struct {
@@ -92,6 +94,7 @@ func parseGradescope(text []byte) (map[string]gradescopeRecord, error) {
 // folder's name.
 func gradescopeSubmission(folder string, item dirItem, metadata gradescopeRecord) Submission {
 	submission := newSubmission(folder, item.stem(), item.name)
+	submission.HandedIn, _ = time.Parse("2006-01-02 15:04:05 Z07:00", fmt.Sprint(metadata.CreatedAt))
 	if len(metadata.Submitters) == 1 {
 		submitter := metadata.Submitters[0]
 		submission.ID, submission.Name, submission.Email = cmp.Or(submitter.SID, submission.ID), submitter.Name, submitter.Email

@@ -3,6 +3,7 @@ package intake
 import (
 	"cmp"
 	"fmt"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -150,6 +151,22 @@ func (r layoutResult) withStrays(platform, folder string, strays []dirItem) layo
 	}
 	r.notes = append(r.notes, strayNotes(platform, names)...)
 	r.submissions = append(r.submissions, plainSubmissions(folder, strays)...)
+	return r
+}
+
+// withTable gives the submissions the first of the named files that the folder has, as their table. It looks at the
+// folder, since the caller of [Find] may have asked to skip such a file.
+func (r layoutResult) withTable(folder string, names ...string) layoutResult {
+	for _, name := range names {
+		file := filepath.Join(folder, name)
+		if info, err := os.Lstat(file); err != nil || !info.Mode().IsRegular() {
+			continue
+		}
+		for i := range r.submissions {
+			r.submissions[i].Tables = []string{file}
+		}
+		break
+	}
 	return r
 }
 

@@ -45,14 +45,13 @@ func foldToLetters(text string) string {
 	}, norm.NFD.String(text))
 }
 
-func withoutSakaiGrades(items []dirItem) []dirItem {
-	return withoutFiles(items, "grades.csv", "grades.xls", "grades.xlsx")
-}
+// sakaiGrades returns the names that the table of grades in a download may have.
+func sakaiGrades() []string { return []string{"grades.csv", "grades.xlsx", "grades.xls"} }
 
 // readSakai reads a Sakai download, which has a grade file and a folder for each student, even for
 // those who handed in nothing.
 func readSakai(folder string, items []dirItem) (layoutResult, error) {
-	items = withoutSakaiGrades(items)
+	items = withoutFiles(items, sakaiGrades()...)
 	var result layoutResult
 	var others []dirItem
 	for _, item := range items {
@@ -66,7 +65,7 @@ func readSakai(folder string, items []dirItem) (layoutResult, error) {
 	if !result.recognized || 2*len(others) >= len(items) {
 		return layoutResult{}, nil
 	}
-	return result.withStrays("Sakai", folder, others), nil
+	return result.withTable(folder, sakaiGrades()...).withStrays("Sakai", folder, others), nil
 }
 
 // hasSakaiFolder reports whether a folder contains Sakai's subfolder for a submission or for feedback. That identifies it as a
@@ -119,7 +118,7 @@ func (r *layoutResult) addSakaiStudent(folder string, student Submission) {
 
 // readFlatSakai reads the download in which Sakai joins the parts of each path with underscores.
 func readFlatSakai(folder string, items []dirItem) (layoutResult, error) {
-	items = withoutSakaiGrades(items)
+	items = withoutFiles(items, sakaiGrades()...)
 	var result layoutResult
 	var others []dirItem
 	byID := map[string][]parsedItem{}
@@ -136,7 +135,7 @@ func readFlatSakai(folder string, items []dirItem) (layoutResult, error) {
 	if !result.recognized || 2*len(others) >= len(items) {
 		return layoutResult{}, nil
 	}
-	return result.withStrays("Sakai", folder, others), nil
+	return result.withTable(folder, sakaiGrades()...).withStrays("Sakai", folder, others), nil
 }
 
 // addSakaiFiles adds the student who has the given files in a Sakai download without folders. Only the files whose names mark

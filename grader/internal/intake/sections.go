@@ -179,14 +179,18 @@ func (c Listing) areLikelyStudents(ids int) bool {
 // which submission counts. separateSharedIDs returns the number of distinct ids.
 func (c *Listing) separateSharedIDs() int {
 	byID := map[string][]Submission{}
+	furtherTables := map[string][]string{} // those of the dropped copies, by the DownloadName of the one that is kept
 	c.Submissions = slices.DeleteFunc(c.Submissions, func(student Submission) bool {
-		if slices.ContainsFunc(byID[student.ID], student.sameAs) {
+		if at := slices.IndexFunc(byID[student.ID], student.sameAs); at >= 0 {
+			kept := byID[student.ID][at].DownloadName
+			furtherTables[kept] = append(furtherTables[kept], student.Tables...)
 			return true
 		}
 		byID[student.ID] = append(byID[student.ID], student)
 		return false
 	})
 	for i, student := range c.Submissions {
+		c.Submissions[i].Tables = slices.Concat(student.Tables, furtherTables[student.DownloadName])
 		if len(byID[student.ID]) > 1 {
 			c.Submissions[i].ID, c.Submissions[i].SharedID = path.Dir(student.DownloadName)+"/"+student.ID, student.ID
 			c.Notes = append(c.Notes, fmt.Sprintf("%s has different files in several sections; those in %s are graded as %s",

@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"isrgrade/grader/internal/intake/archive"
 	"isrgrade/grader/internal/intake/downloadname"
@@ -34,6 +35,11 @@ type Submission struct {
 	HasIDFromName bool
 	// IsClone is set for a repository that the instructor has cloned. One that a student has uploaded is just a folder.
 	IsClone bool
+	// HandedIn is the time of the submission, if Gradescope gives it.
+	HandedIn time.Time
+	// Tables has the paths of the tables in which Sakai or Classroom 50 says whether the submission is late: one for
+	// each section that has it.
+	Tables []string
 }
 
 // Member is one of several students who handed in together.

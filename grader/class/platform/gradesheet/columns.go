@@ -47,8 +47,10 @@ type keyColumn struct {
 type columns struct {
 	keys                      []keyColumn
 	name, firstName, lastName int
-	identifier, late          int
-	submissionID, commit      int
+	identifier                int
+	late, submissionTime      int
+	submissionID, commit, tag int
+	isLateOwn                 bool  // the column for lateness is the instructor's
 	groups                    []int // the Group column or, if its title is unknown, all candidates for it
 }
 
@@ -72,11 +74,8 @@ func findColumns(header table.Row) columns {
 		firstName:  find("first name", "firstname", "given name", "vorname", "prénom", "voornaam"),
 		lastName:   find("last name", "lastname", "surname", "family name", "nachname", "nom", "achternaam"),
 		identifier: find("identifier"),
-		late:       find("late", "lateness", "lateness (h:m:s)", "late submission"),
-
-		submissionID: find("submission id"),
-		commit:       find("commit"),
 	}
+	c.findLateness(titles)
 	if at := find("group", "gruppe", "groupe", "grupo", "gruppo", "groep", "grup"); at >= 0 {
 		c.groups = []int{at}
 	}

@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	"isrgrade/grader/class/platform/gradeplan"
-	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/internal/table"
 	"isrgrade/internal/inputfile"
 	"isrgrade/internal/lists"
@@ -28,6 +27,7 @@ type List struct {
 	// UnreadLateColumns has the headings that seem to be about lateness, if no column for it is read.
 	UnreadLateColumns []string
 	columns           columns
+	attempts          map[string][]attemptRow // by user name; nil unless the list is Classroom 50's scores.csv
 	// In Moodle's grading worksheet, ids look like "Participant 501". participantPrefix holds that
 	// word, in the worksheet's language, and participants indexes the rows by the number. Both are
 	// empty for other tables.
@@ -44,10 +44,10 @@ type StudentRow struct {
 	Identifier  string           // the cell in the column titled "Identifier"
 	IsTest      bool             // the account that Canvas adds when an instructor opens the Student View
 	Status      gradeplan.Status // a sheet other than Moodle's worksheet has at most the lateness
-	// Status.Late is about the version of the work that Gradescope's SubmissionID, or Classroom 50's link to a Commit,
-	// names.
+	// Status.Late is about the version of the work that Gradescope's SubmissionID, or Classroom 50's tag of or link to
+	// a Commit, names.
 	SubmissionID, Commit string
-	// LateCell is the cell from which [late.FromCell] has read Status.Late, with the unit that its heading gives.
+	// LateCell is the cell from which late.FromCell has read Status.Late, with the unit that its heading gives.
 	LateCell string
 	// The remaining fields come from Moodle's grading worksheet.
 	Modified     string // the date of the submission's last change; "-" without a submission
@@ -56,7 +56,9 @@ type StudentRow struct {
 	GradeDate    string // the date of the last change to the grade or feedback; "-" without one
 	HasGradeDate bool   // somebody has saved a grade or feedback
 
-	parsedName personName // Name, parsed
+	parsedName     personName   // Name, parsed
+	submissionTime string       // Gradescope's, which names the version in the export of a course
+	attempts       []attemptRow // what all of the student's rows say about commits
 }
 
 // FromCSV reads a list from UTF-8 text. It tries each possible separator, and uses the one that yields the most
@@ -143,12 +145,9 @@ func (l *List) add(row table.Row) *inputfile.Error {
 		return inputfile.ErrorAt(row.Line, what, "put quotes around a cell that contains the separator")
 	}
 	c := l.columns
-	l.HasOwnLateColumn = c.late >= 0 && c.submissionID < 0 && c.commit < 0
 	student := StudentRow{Row: row, Identifier: row.Text(c.identifier)}
 	if c.late >= 0 {
-		student.LateCell = row.Text(c.late)
-		student.Status.Late = late.FromCell(student.LateCell)
-		student.SubmissionID, student.Commit = row.Text(c.submissionID), row.Text(c.commit)
+		l.readLateness(&student)
 	}
 	student.Name = cmp.Or(row.Text(c.name), strings.TrimSpace(row.Text(c.firstName)+" "+row.Text(c.lastName)))
 	student.parsedName = parseName(student.Name)

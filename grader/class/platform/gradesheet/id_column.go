@@ -105,7 +105,7 @@ func (l *List) WithIDColumnOf(class []Author) *List {
 // withIDColumn reads the rows again, with a further column of ids. That column comes last, so that the id of a student
 // without a submission does not depend on the submissions of the others.
 func (l *List) withIDColumn(at int) (*List, *inputfile.Error) {
-	next := &List{Header: l.Header, Rows: l.Rows, Worksheet: l.Worksheet, columns: l.columns}
+	next := &List{Header: l.Header, Rows: l.Rows, Worksheet: l.Worksheet, columns: l.columns, attempts: l.attempts}
 	next.columns.keys = append(slices.Clone(l.columns.keys), keyColumn{index: at, kind: idKey})
 	for i := range next.columns.keys {
 		next.columns.keys[i].rows = map[string]int{}
@@ -118,7 +118,12 @@ func (l *List) withIDColumn(at int) (*List, *inputfile.Error) {
 
 // addRows finds the students in the rows, once the columns are known.
 func (l *List) addRows() *inputfile.Error {
+	if l.attempts == nil { // A second reading has only the newest rows.
+		l.attempts = l.readAttempts()
+	}
 	l.Rows = l.withoutEarlierAttempts(l.rowsWithoutSums())
+	l.HasOwnLateColumn = l.columns.isLateOwn
+	l.UnreadLateColumns = l.unreadLateColumns()
 	for _, row := range l.Rows {
 		if problem := l.add(row); problem != nil {
 			return problem

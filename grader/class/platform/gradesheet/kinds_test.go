@@ -212,7 +212,7 @@ func TestPointsAreNeitherNegativeNorEndless(t *testing.T) {
 func TestWhatACellOfAWorkbookSays(t *testing.T) {
 	for _, test := range []struct{ kind, value, want string }{
 		{"n", "2.0260001E7", "20260001"}, {"n", "7.50", "7.50"}, {"n", "1E20", "1E20"}, {"", "ten", "ten"},
-		{"s", "-1", "error"}, {"s", "1", "error"}, {"s", "a", "error"},
+		{"s", "-1", "error"}, {"s", "1", "error"}, {"s", "a", "error"}, {"b", "0", "FALSE"}, {"b", "1", "TRUE"},
 	} {
 		got, err := xlsxCell{Type: test.kind, Value: test.value}.text(make([]richText, 1))
 		if err != nil {
@@ -239,21 +239,22 @@ func TestTheFirstVisibleSheetOfAWorkbookIsRead(t *testing.T) {
 	}
 }
 
-func TestAWorkbookIsReadWithItsSharedStringsAndWithoutItsLastColumns(t *testing.T) {
-	const row = `<row><c r="A1" t="s"><v>0</v></c><c r="XFD1"><v>1</v></c></row>`
+func TestAWorkbookIsReadWithItsSharedStringsAndStylesAndWithoutItsLastColumns(t *testing.T) {
+	const row = `<row><c r="A1" t="s"><v>0</v></c><c s="1"><v>1.5</v></c><c r="XFD1"><v>1</v></c></row>`
 	var content bytes.Buffer
 	book := zip.NewWriter(&content)
 	err := book.AddFS(fstest.MapFS{
 		"xl/workbook.xml":            {Data: []byte(`<w><sheets><sheet id="1"/></sheets></w>`)},
 		"xl/_rels/workbook.xml.rels": {Data: []byte(`<r><Relationship Id="1" Target="a"/></r>`)},
 		"xl/sharedStrings.xml":       {Data: []byte(`<sst><si><t>ID</t></si></sst>`)},
+		"xl/styles.xml":              {Data: []byte(`<s><cellXfs><xf/><xf numFmtId="46"/></cellXfs></s>`)},
 		"xl/a":                       {Data: []byte(`<w><sheetData>` + row + `</sheetData></w>`)},
 	})
 	if err := errors.Join(err, book.Close()); err != nil {
 		t.Fatal(err)
 	}
 	rows, err := xlsxRows(content.Bytes())
-	if err != nil || len(rows) != 1 || fmt.Sprint(rows[0].Texts()) != "[ID]" {
-		t.Errorf("got %d rows (%v); want one with only ID", len(rows), err)
+	if err != nil || len(rows) != 1 || fmt.Sprint(rows[0].Texts()) != "[ID 36:00:00]" {
+		t.Errorf("got %d rows (%v); want one with only ID and a time", len(rows), err)
 	}
 }

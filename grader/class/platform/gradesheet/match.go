@@ -95,6 +95,9 @@ func (m Matcher) Match(s Author) Match {
 	if items := downloadname.Canvas(s.DownloadName); len(items) > 0 && !s.IsGroupMember {
 		return m.canvas(s, items)
 	}
+	if team := m.list.teamOf(s); team != nil {
+		return Match{Students: team, ByGroupName: true}
+	}
 	s.ID = m.userName(s)
 	return m.rejectIfNameFitsOther(m.lookupAnywhere(s), s.Name)
 }

@@ -2,9 +2,7 @@ package gradesheet
 
 import (
 	"cmp"
-	"path"
 	"slices"
-	"strings"
 
 	"isrgrade/grader/class/platform/gradeplan"
 	"isrgrade/grader/class/platform/planreport"
@@ -139,16 +137,13 @@ func (r *Roster) withoutZero(
 	return people
 }
 
-// latenessOfVersion returns what a row of the roster says about the lateness of a submission. That is nothing if the
-// row names another version of the work.
+// latenessOfVersion returns what a student's rows in the roster say about the lateness of a submission. A row that
+// names another version of the work at most raises a doubt.
 func latenessOfVersion(row StudentRow, submission students.Student) late.Lateness {
-	number, isOfGradescope := strings.CutPrefix(path.Base(submission.Program), "submission_")
-	isOtherUpload := isOfGradescope && row.SubmissionID != "" && row.SubmissionID != number
-	isOtherCommit := row.Commit != "" && !strings.Contains(row.Commit, submission.Version.Commit)
-	if isOtherUpload || isOtherCommit {
-		return late.Lateness{}
+	if row.attempts != nil {
+		return latenessOfCommit(row.attempts, submission.Version.Commit)
 	}
-	return row.Status.Late
+	return row.latenessOfUpload(submission)
 }
 
 // rosterQuery returns what is needed to look up one author of the submission in the roster.

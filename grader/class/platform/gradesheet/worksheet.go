@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"unicode"
 
 	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/internal/table"
@@ -41,7 +42,8 @@ func (l *List) IsWorksheet() bool {
 // participantWord returns the text before the number in an id like "Participant 501", or "" for any other text.
 func participantWord(text string) string {
 	word := strings.TrimRight(text, "0123456789")
-	if word == text || len(word) < len("Part") { // a shorter prefix, as in "s501", belongs to the id
+	// A shorter prefix, as in "s501", belongs to the id, and one without letters to a number, as in "100.0".
+	if word == text || len(word) < len("Part") || !strings.ContainsFunc(word, unicode.IsLetter) {
 		return ""
 	}
 	return word
@@ -95,11 +97,16 @@ func (l *List) participantRows() []table.Row {
 	rows := slices.DeleteFunc(slices.Clone(l.rowsWithoutSums()), func(row table.Row) bool {
 		return row.Text(0) == "" || row.Text(0) == l.Header.Text(0)
 	})
-	if slices.ContainsFunc(rows, func(row table.Row) bool {
-		word := participantWord(row.Text(0))
-		return word == "" || word != participantWord(rows[0].Text(0))
-	}) {
-		return nil
+	seen := map[string]string{} // the whole row, by its first cell
+	for _, row := range rows {
+		first, whole := row.Text(0), strings.Join(row.Texts(), "\n")
+		word := participantWord(first)
+		// Students share a cell such as "Section 1", and its word is the heading. Neither is true of a participant.
+		isShared := cmp.Or(seen[first], whole) != whole || NormalizeTitle(word) == NormalizeTitle(l.Header.Text(0))
+		if word == "" || word != participantWord(rows[0].Text(0)) || isShared && !l.IsIDColumn(0) {
+			return nil
+		}
+		seen[first] = whole
 	}
 	return rows
 }

@@ -17,7 +17,7 @@ import (
 )
 
 // FromXLSX reads a list from the first visible sheet of an Excel workbook, which is a zip archive of XML
-// files. It evaluates no formulas and applies no number formats.
+// files. It evaluates no formulas and applies only the number formats of times.
 func FromXLSX(content []byte) (*List, *inputfile.Error) {
 	rows, err := xlsxRows(content)
 	if err != nil {
@@ -44,6 +44,7 @@ func (r richText) String() string { return r.Text + strings.Join(r.Runs, "") }
 type xlsxCell struct {
 	Ref    string   `xml:"r,attr"` // such as "AB12"
 	Type   string   `xml:"t,attr"` // "s": Value is an index in the shared strings; "n" or "": a number
+	Style  int      `xml:"s,attr"` // an index in the workbook's styles of cells
 	Value  string   `xml:"v"`
 	Inline richText `xml:"is"`
 }
@@ -65,7 +66,11 @@ func xlsxRows(content []byte) ([]table.Row, error) {
 	if err := decodeXML(book, "xl/sharedStrings.xml", &shared); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
 	}
-	rows := &rowCollector{shared: shared.Strings}
+	formats, err := numberFormats(book)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, err
+	}
+	rows := &rowCollector{shared: shared.Strings, formats: formats}
 	sheet := struct {
 		Rows *rowCollector `xml:"sheetData>row"`
 	}{rows}
@@ -75,9 +80,10 @@ func xlsxRows(content []byte) ([]table.Row, error) {
 
 // A rowCollector decodes a sheet one row at a time, because a sheet may have a million empty ones.
 type rowCollector struct {
-	shared []richText
-	line   int // the number of the latest row
-	kept   []table.Row
+	shared  []richText
+	formats map[int]string // by the index of the style
+	line    int            // the number of the latest row
+	kept    []table.Row
 }
 
 // UnmarshalXML decodes the next row, and keeps it unless it is empty.
@@ -90,6 +96,9 @@ func (c *rowCollector) UnmarshalXML(decoder *xml.Decoder, start xml.StartElement
 		return err
 	}
 	c.line = max(row.Number, c.line+1)
+	for i, cell := range row.Cells {
+		row.Cells[i].Value = cell.formatted(c.formats[cell.Style])
+	}
 	cells, err := rowCells(row.Cells, c.shared)
 	if len(cells) > 0 {
 		c.kept = append(c.kept, table.Row{Line: c.line, Cells: cells})
@@ -177,6 +186,8 @@ func (c xlsxCell) text(shared []richText) (string, error) {
 			return "", fmt.Errorf("cell %q refers to a missing string", c.Ref)
 		}
 		return shared[at].String(), nil
+	case "b":
+		return strings.ToUpper(strconv.FormatBool(c.Value == "1")), nil
 	case "", "n":
 		// Some programs store an id like 20260001 as 2.0260001E7. Convert it back if it has at most 15
 		// digits, which is as many as Excel keeps.

@@ -1,6 +1,8 @@
 package late
 
 import (
+	"cmp"
+	"math"
 	"regexp"
 	"slices"
 	"strconv"
@@ -55,6 +57,10 @@ func (d Duration) String() string {
 var (
 	termPattern  = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`(\d{1,6})\pZ*(\pL+)`) })
 	clockPattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`^(-?)(\d+):(\d\d):(\d\d)$`) })
+	// numberPattern matches a number, perhaps with a unit. A comma before three digits may separate thousands.
+	numberPattern = sync.OnceValue(func() *regexp.Regexp {
+		return regexp.MustCompile(`^([-−]?)(\d{1,5}(?:\.\d+|,\d\d?)?)\pZ*(\pL*)$`)
+	})
 )
 
 // sumTerms adds up the numbers with units in a text, and returns the largest unit and the rest of the text. That unit
@@ -120,6 +126,25 @@ func FromCell(cell string) Lateness {
 		return Marked()
 	}
 	return Lateness{Words: cell}
+}
+
+// PlainTime rewrites a time that a person has typed as one that [FromCell] reads exactly, such as "2 days late" as
+// "2 days". A bare number gets the given unit, which may be "". Any other cell stays as it is.
+func PlainTime(cell, unit string) string {
+	text := strings.TrimSuffix(strings.TrimPrefix(strings.ToLower(cell), "late by "), " late")
+	text = strings.NewReplacer(", ", " ", " and ", " ").Replace(text)
+	if number := numberPattern().FindStringSubmatch(text); number != nil {
+		count, _ := strconv.ParseFloat(strings.Replace(number[2], ",", ".", 1), 64) // The pattern has checked it.
+		size, _ := ParseDuration("1" + cmp.Or(number[3], unit))
+		// With small units, "1.440" may have a separator of thousands too.
+		if size >= Hour || size > 0 && !strings.ContainsAny(number[2], ".,") {
+			return number[1] + cmp.Or(Duration(math.Round(count*float64(size))).String(), "0")
+		}
+	}
+	if _, isTime := ParseDuration(text); isTime {
+		return text
+	}
+	return cell
 }
 
 // HasTime reports whether a cell that [FromCell] can read gives a time, even 0, and not just yes or no.

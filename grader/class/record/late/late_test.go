@@ -27,7 +27,7 @@ func TestOnlyASilentSourceStatesNothing(t *testing.T) {
 
 func TestWhatACellSays(t *testing.T) {
 	between := func(from, below Duration) Lateness { return Lateness{IsKnown: true, Min: from, Max: below - 1} }
-	words := func(text string) Lateness { return Lateness{IsKnown: true, Min: 1, Max: Forever, Words: text} }
+	words := func(text string) Lateness { return Lateness{Words: text} }
 	for cell, want := range map[string]Lateness{
 		"": By(0), "On time": By(0), "N": By(0), "0.0": By(0), "-": By(0), "FALSE": By(0), "00:00:00": By(0),
 		"yes": Marked(), "Late": Marked(), "Unknown": {Words: "Unknown"},
@@ -40,6 +40,29 @@ func TestWhatACellSays(t *testing.T) {
 	} {
 		if got := FromCell(cell); got != want {
 			t.Errorf("%q: got %#v, want %#v", cell, got, want)
+		}
+	}
+}
+
+func TestAPersonsTimeIsExact(t *testing.T) {
+	const unknown = -1
+	for _, test := range []struct {
+		cell, unit string
+		want       Duration
+	}{
+		{"2 days late", "", 2 * Day}, {"Late by 1 day, 2 hours", "", 26 * Hour}, {"1 day and 2 hours", "", 26 * Hour},
+		{"2", "days", 2 * Day}, {"3h", "days", 3 * Hour}, {"90", "minutes", 90 * Minute}, {"26:03:00", "hours", 93780},
+		{"1.5", "days", 36 * Hour}, {"0,25", "hours", 15 * Minute}, {"1.5 days late", "", 36 * Hour},
+		{"0", "days", 0}, {"-2", "days", 0}, {"0", "", 0},
+		{"2", "", unknown}, {"1,440", "hours", unknown}, {"1.440", "minutes", unknown}, {"2 weeks", "days", unknown},
+		{"not 2 days late", "", unknown}, {"2 Days, excused", "days", unknown}, {"2?", "days", unknown},
+	} {
+		want := By(test.want)
+		if test.want == unknown {
+			want = Lateness{Words: test.cell}
+		}
+		if cell := PlainTime(test.cell, test.unit); FromCell(cell) != want || want.IsKnown && !HasTime(cell) {
+			t.Errorf("%q in %q: got %q, which is %#v", test.cell, test.unit, cell, FromCell(cell))
 		}
 	}
 }
@@ -72,8 +95,9 @@ func TestAWorksheetsRangeHasExactlyTheTimesWithItsText(t *testing.T) {
 func FuzzFromCell(f *testing.F) {
 	f.Add("1 day 2 hours late")
 	f.Add("25:53:07")
+	f.Add("-1,5")
 	f.Fuzz(func(t *testing.T, cell string) {
-		if l := FromCell(cell); l.Min < 0 || l.Min > l.Max || l.Max > Forever {
+		if l := FromCell(PlainTime(cell, "days")); l.Min < 0 || l.Min > l.Max || l.Max > Forever {
 			t.Errorf("%q is read as %#v", cell, l)
 		}
 	})
