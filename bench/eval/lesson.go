@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"isrgrade/grader/class/record/assessment"
-	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/faults"
 	"isrgrade/reference"
@@ -43,13 +43,13 @@ func (ev *evaluator) measureLesson(all []faults.Fault, badOutput bool, random *r
 // Unlike the other parts, it includes the programs that are diagnosed exactly.
 func (ev *evaluator) countLessonNames(row *tally, fault faults.Fault, mistakes []reference.Mutation, r result.Result) {
 	visible := ev.visibleMistakes(fault, mistakes, slices.Concat(ev.graded, ev.unseen))
-	reported := attention.Summarize(assessment.Assessment{Result: r}).Mistakes
+	reported := summary.Of(assessment.Assessment{Result: r}).Mistakes
 	for entry, mistake := range ev.exercise.Catalogue {
 		if !mistake.Lesson {
 			continue
 		}
 		isEntry := func(m reference.Mutation) bool { return m.Entry == entry }
-		isNamed := slices.ContainsFunc(reported, func(m attention.ClaimedMistake) bool { return m.ID == mistake.ID })
+		isNamed := slices.ContainsFunc(reported, func(m summary.ClaimedMistake) bool { return m.ID == mistake.ID })
 		switch {
 		case !isNamed:
 		case slices.ContainsFunc(mistakes, isEntry) || slices.Contains(fault.Includes, mistake.ID),

@@ -27,7 +27,7 @@ func layerOf(name string) int {
 }
 
 // classLayers lists the folders below grader/class in the same way.
-var classLayers = []string{"record", "store", "report", "platform", "collect", "session", classCommands}
+var classLayers = []string{"record", "store", "review", "report", "platform", "collect", "session", classCommands}
 
 const classCommands = "batch|decide|grades|merge"
 
@@ -46,7 +46,7 @@ var importRules = []struct{ rule, from, to string }{
 	{"rules and cases touch no process, clock or network", `^(reference|cases)`, `^(os/exec|time|net|net/http)$`},
 	{"shared code knows no single track", `^(reference$|cases$|cases/(gen|play)$|grader)`, `^(reference|cases)/(isr|produce|kafka|failover|tracks)`},
 	{"a utility imports no layer", `^internal/`, `^(reference|cases|runner|grader|bench|cmd)`},
-	{"a report runs nothing", `^grader/(report|class/report/(attention|classpage))`,
+	{"a report runs nothing", `^grader/(report|class/review|class/report/(attention|classpage))`,
 		`^(grader$|grader/(submission|class/(batch|session)|mistakesearch|internal/(diagnosis|analysis))|os/exec$|` +
 			`runner($|/(internal|toolchain|driver)))`},
 	{"a report knows no class", `^grader/report`, `^grader/class`},
@@ -100,7 +100,7 @@ func mayBeIndirect(importer, imported string) bool {
 		return true // cases/limits has the limits of every handout
 	}
 	// A run is described by runner.Outcome, and the readers of stack traces know the drivers' own frames.
-	return matches(`^grader/(report|mistakesearch|class/report/(attention|classpage))`, importer) &&
+	return matches(`^grader/(report|mistakesearch|class/review|class/report/(attention|classpage))`, importer) &&
 		matches(`^runner($|/(internal|driver|source))`, imported)
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"isrgrade/grader/class/report/attention"
 	"isrgrade/grader/class/report/classpage"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )
@@ -40,7 +41,7 @@ func TestBehaviorsAppearWhereMistakesDo(t *testing.T) {
 
 func TestAClassIsGroupedByBehavior(t *testing.T) {
 	var out bytes.Buffer
-	summaries := slices.Repeat([]attention.Summary{attention.Summarize(assessed(withBehavior()))}, 2)
+	summaries := slices.Repeat([]summary.Summary{summary.Of(assessed(withBehavior()))}, 2)
 	err := classpage.Write(&out, attention.Index{Summaries: summaries})
 	if groups := strings.Count(out.String(), "<span>behaves as if it forgot"); err != nil || groups != 1 {
 		t.Errorf("two equal programs are in %d groups (%v)", groups, err)

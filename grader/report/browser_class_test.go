@@ -10,13 +10,13 @@ import (
 	cdppage "github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 
-	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/report/browsertest"
 )
 
 // A PDF stores text as numbers of glyphs, so the test gives the headings a color that nothing else has.
 func headingsAreOnTheSecondSheet(t *testing.T, b browsertest.Tab) {
-	class := slices.Repeat([]attention.Summary{attention.Summarize(assessed(accepted()))}, 100)
+	class := slices.Repeat([]summary.Summary{summary.Of(assessed(accepted()))}, 100)
 	b.Open(t, indexPage(t, class))
 	browsertest.Value[string](t, b, `document.querySelector("#submissions thead th").style.color = "rgb(255, 0, 0)"`)
 	printed, err := chromedp.Call(b, cdppage.PrintToPDF, cdppage.PrintToPDFParams{PageRanges: "2"})
@@ -42,15 +42,15 @@ func unpackStreams(pdf []byte) []byte {
 }
 
 func searchFindsByHeading(t *testing.T, b browsertest.Tab) {
-	var class []attention.Summary
+	var class []summary.Summary
 	for _, name := range []string{"Ada", "Ben", "Cy", "Dee"} {
-		student := attention.Summarize(assessed(accepted()))
+		student := summary.Of(assessed(accepted()))
 		student.ID, student.Name, student.SHA256, student.SourceSHA256 = name, name, name, name
 		class = append(class, student)
 	}
 	class[1].SHA256, class[1].SourceSHA256 = "Ada", "Ada"
 	class[2].Unfinished.Title = "stage 2-fetch is missing or not working"
-	class[3].Mistakes = []attention.ClaimedMistake{{ID: "early-rejoin", Certain: true}}
+	class[3].Mistakes = []summary.ClaimedMistake{{ID: "early-rejoin", Certain: true}}
 	b.Open(t, indexPage(t, class))
 	for query, want := range map[string][]string{
 		"identical": {"Ada", "Ben"}, "unfinished": {"Cy"}, "early-rejoin": {"Dee"},

@@ -13,6 +13,7 @@ import (
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/report/attention"
 	"isrgrade/grader/class/report/classpage"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/report/browsertest"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
@@ -170,7 +171,7 @@ func checkSorted(t *testing.T, texts []string, sign float64) {
 func searchNarrowsTheTable(t *testing.T, b browsertest.Tab) {
 	class := syntheticClass(60)
 	class[41].Name = "Zoë Zimmermann"
-	class[7] = attention.Summary{ID: "mia", Name: "Mia", PointsSet: true, Override: "examined orally by Zoë Zimmermann"}
+	class[7] = summary.Summary{ID: "mia", Name: "Mia", PointsSet: true, Override: "examined orally by Zoë Zimmermann"}
 	b.Open(t, indexPage(t, class))
 	const found = `document.getElementById("found").textContent`
 	if got := browsertest.Value[string](t, b, found); got != "59 submissions, and 1 score without a submission" {
@@ -275,7 +276,7 @@ func submissionsCannotInjectScripts(t *testing.T, b browsertest.Tab) {
 	class := syntheticClass(300) // enough that the hostile rows are loaded lazily
 	for _, text := range append(hostileTexts(), scripts...) {
 		if len(text) < 1000 {
-			class = append(class, attention.Summarize(assessed(hostile(text))))
+			class = append(class, summary.Of(assessed(hostile(text))))
 		}
 	}
 	addresses := []string{indexPage(t, class)}

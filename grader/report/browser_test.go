@@ -9,6 +9,7 @@ import (
 
 	"isrgrade/grader/class/report/attention"
 	"isrgrade/grader/class/report/classpage"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/result"
 )
 
@@ -33,10 +34,10 @@ func studentPage(t *testing.T, r result.Result) string {
 	return page(t, func(w io.Writer) error { return writeHTML(w, r) })
 }
 
-func indexPage(t *testing.T, class []attention.Summary) string {
+func indexPage(t *testing.T, class []summary.Summary) string {
 	return page(t, func(w io.Writer) error {
 		return classpage.Write(w, attention.Index{Title: "Distributed systems", Summaries: class, Page: studentPath})
 	})
 }
 
-func studentPath(s attention.Summary) string { return "students/" + s.ID + ".html" }
+func studentPath(s summary.Summary) string { return "students/" + s.ID + ".html" }

@@ -14,7 +14,7 @@ import (
 	lesson "isrgrade/cases/isr"
 	"isrgrade/cases/tracks"
 	"isrgrade/grader/class/record/late"
-	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/report"
 	"isrgrade/grader/report/browsertest"
 	"isrgrade/grader/result"
@@ -33,7 +33,7 @@ var wideNames = []string{
 
 // wideClass returns a class with wideNames, long ids, hidden cases, late submissions, and one
 // student with twelve mistakes.
-func wideClass() []attention.Summary {
+func wideClass() []summary.Summary {
 	class := syntheticClass(60)
 	for i := range class {
 		class[i].Late = late.FromCell("2 h 15 min")
@@ -43,7 +43,7 @@ func wideClass() []attention.Summary {
 	}
 	class[0].Faults, class[0].Verdict = nil, result.WrongAnswer
 	for _, mistake := range mistakes.All()[:12] {
-		class[0].Faults = append(class[0].Faults, attention.ClaimedMistake{ID: mistake.ID, Title: mistake.Title})
+		class[0].Faults = append(class[0].Faults, summary.ClaimedMistake{ID: mistake.ID, Title: mistake.Title})
 	}
 	class[1].Verdict, class[1].Score, class[1].CPUMS = result.MemoryLimitExceeded, 9999, 1_234_567
 	class[2].Name, class[2].ID = "", strings.Repeat("אב", 40)
@@ -119,12 +119,12 @@ const crowded = `[...document.querySelectorAll("td.mistakes span + span, td[data
 
 // withStagesOf returns a class with the stages of a track, hidden cases, and long but realistic
 // names. One student has every mistake of the track.
-func withStagesOf(track cases.Track) []attention.Summary {
+func withStagesOf(track cases.Track) []summary.Summary {
 	class := wideClass()[:20]
 	class[6].Name, class[7].Name = "Venkatanarasimha Subramanian", "Maximiliane Schwarzenberger-Oppenheimer"
 	class[8].Faults = nil
 	for _, mistake := range track.Catalogue {
-		class[8].Faults = append(class[8].Faults, attention.ClaimedMistake{ID: mistake.ID, Title: mistake.Title})
+		class[8].Faults = append(class[8].Faults, summary.ClaimedMistake{ID: mistake.ID, Title: mistake.Title})
 	}
 	for i := range class {
 		first := class[i].Stages[0]
@@ -181,9 +181,9 @@ func studentsHaveOneLine(t *testing.T, b browsertest.Tab) {
 		model := withStagesOf(track)[0]
 		model.Name, model.Verdict, model.GradedFile = "Katherine Lindqvist", result.MemoryLimitExceeded, "src/leader.py"
 		model.Late = late.By(2 * late.Day)
-		var class []attention.Summary
+		var class []summary.Summary
 		for i, mistake := range track.Catalogue {
-			model.ID, model.Faults = fmt.Sprint(i), []attention.ClaimedMistake{{ID: mistake.ID, Title: mistake.Title}}
+			model.ID, model.Faults = fmt.Sprint(i), []summary.ClaimedMistake{{ID: mistake.ID, Title: mistake.Title}}
 			class = append(class, model)
 		}
 		openAtWidth(t, b, indexPage(t, class), 1200)
@@ -201,7 +201,7 @@ func gradesNeedNoScrolling(t *testing.T, b browsertest.Tab) {
 	const bottom = `document.querySelector("#submissions tbody tr").getBoundingClientRect().bottom`
 	cause := strings.Repeat("a long cause ", 8)
 	for _, size := range []int{8, 200} {
-		class := slices.Repeat([]attention.Summary{attention.Summarize(assessed(accepted()))}, size)
+		class := slices.Repeat([]summary.Summary{summary.Of(assessed(accepted()))}, size)
 		for i := range class {
 			class[i].ID, class[i].Stages = fmt.Sprint(i), withStagesOf(lesson.Track())[0].Stages
 			s := &class[i]

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/result"
 )
 
@@ -57,7 +57,7 @@ func TestAnUnfinishedStageIsNoMistake(t *testing.T) {
 		"a stub":                        {stub, title, 0},
 		"stages after a mistake":        {unfinished(), "stage 5-rejoin is missing or not working", 2},
 	} {
-		if faults := attention.Summarize(assessed(row.result)).Faults; len(faults) != row.mistakes {
+		if faults := summary.Of(assessed(row.result)).Faults; len(faults) != row.mistakes {
 			t.Errorf("%s: the mistakes are %v, want %d", situation, faults, row.mistakes)
 		}
 		page := indexOf(t, accepted(), row.result, accepted())

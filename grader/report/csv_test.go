@@ -11,6 +11,7 @@ import (
 	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/report/attention"
 	"isrgrade/grader/class/report/pages"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/result"
 )
 
@@ -117,7 +118,7 @@ func TestNoteOfAFailedBuildQuotesTheCause(t *testing.T) {
 	} {
 		result := compileError()
 		result.Build.Output = output
-		if got := attention.Summarize(assessed(result)).Note; !strings.Contains(got, "does not compile: "+want) {
+		if got := summary.Of(assessed(result)).Note; !strings.Contains(got, "does not compile: "+want) {
 			t.Errorf("the note is %q, want the line %q", got, want)
 		}
 	}

@@ -22,6 +22,7 @@ import (
 	"isrgrade/grader/class/report/attention"
 	"isrgrade/grader/class/report/classpage"
 	"isrgrade/grader/class/report/pages"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )
@@ -129,9 +130,9 @@ func writeHostileCSV(w io.Writer, r result.Result) error {
 }
 
 func writeHostileIndex(w io.Writer, r result.Result) error {
-	summary := attention.Summarize(assessed(r))
+	one := summary.Of(assessed(r))
 	return classpage.Write(w, attention.Index{
-		Title: r.Program, Summaries: []attention.Summary{summary, summary}, Page: studentPath, Roster: hostileRoster(r),
+		Title: r.Program, Summaries: []summary.Summary{one, one}, Page: studentPath, Roster: hostileRoster(r),
 	})
 }
 

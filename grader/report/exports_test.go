@@ -18,6 +18,7 @@ import (
 	"isrgrade/grader/class/report/attention"
 	"isrgrade/grader/class/report/classpage"
 	"isrgrade/grader/class/report/pages"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )
@@ -74,7 +75,7 @@ func exports() map[string]func(io.Writer, result.Result) error {
 			return report.WriteGradescope(w, r, report.GradescopeOptions{Show: result.ShowHint, Hidden: "hidden"})
 		},
 		"index": func(w io.Writer, r result.Result) error {
-			summaries := []attention.Summary{attention.Summarize(assessed(r))}
+			summaries := []summary.Summary{summary.Of(assessed(r))}
 			return classpage.Write(w, attention.Index{Title: "class", Summaries: summaries})
 		},
 	}

@@ -10,7 +10,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )
@@ -62,14 +62,14 @@ func TestAMistakeThatIsNotShownIsOnlyCounted(t *testing.T) {
 	result.Mistakes[1].Shown, result.Mistakes[1].Counterexample = new(false), nil
 	text := textOf(t, result, report.TextOptions{Verbose: true})
 	wantParts(t, text, "1 known mistake that fits")
-	for _, written := range []string{text, htmlOf(t, result), strings.Join(mistakeIDsOf(attention.Summarize(assessed(result))), " ")} {
+	for _, written := range []string{text, htmlOf(t, result), strings.Join(mistakeIDsOf(summary.Of(assessed(result))), " ")} {
 		if strings.Contains(written, "hw-decreases") || !strings.Contains(written, "shrink-at-limit") {
 			t.Errorf("want only the mistake that is shown:\n%s", written)
 		}
 	}
 }
 
-func mistakeIDsOf(summary attention.Summary) (ids []string) {
+func mistakeIDsOf(summary summary.Summary) (ids []string) {
 	for _, mistake := range summary.Mistakes {
 		ids = append(ids, mistake.ID)
 	}

@@ -10,6 +10,7 @@ import (
 	"isrgrade/grader/class/report/attention"
 	"isrgrade/grader/class/report/classpage"
 	"isrgrade/grader/class/report/pages"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )
@@ -19,9 +20,9 @@ func htmlOf(t *testing.T, r result.Result) string {
 }
 
 func indexOf(t *testing.T, results ...result.Result) string {
-	var class []attention.Summary
+	var class []summary.Summary
 	for _, result := range results {
-		class = append(class, attention.Summarize(assessed(result)))
+		class = append(class, summary.Of(assessed(result)))
 	}
 	return render(t, func(w *strings.Builder) error {
 		return classpage.Write(w, attention.Index{Title: "A class", Summaries: class, Page: studentPath})

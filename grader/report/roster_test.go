@@ -9,6 +9,7 @@ import (
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/report/attention"
 	"isrgrade/grader/class/report/classpage"
+	"isrgrade/grader/class/review/summary"
 )
 
 func rosterGaps() *students.RosterGaps {
@@ -47,7 +48,7 @@ func TestIndexListsRosterMismatches(t *testing.T) {
 	for _, id := range rosterGaps().Several[0].Submissions {
 		submission := assessed(accepted())
 		submission.ID, submission.Name = id, "Kurt Gödel"
-		index.Summaries = append(index.Summaries, attention.Summarize(submission))
+		index.Summaries = append(index.Summaries, summary.Of(submission))
 	}
 	page := func() string {
 		return render(t, func(w *strings.Builder) error { return classpage.Write(w, index) })

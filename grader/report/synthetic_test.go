@@ -9,7 +9,7 @@ import (
 
 	"isrgrade/cases"
 	lesson "isrgrade/cases/isr"
-	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/result"
 	reference "isrgrade/reference/isr"
 	"isrgrade/reference/isr/mistakes"
@@ -107,20 +107,20 @@ var (
 )
 
 // syntheticClass returns deterministic summaries of n fictional students.
-func syntheticClass(n int) []attention.Summary {
+func syntheticClass(n int) []summary.Summary {
 	random := rand.New(rand.NewPCG(7, uint64(n)))
 	catalogue := mistakes.All()
-	class := make([]attention.Summary, n)
+	class := make([]summary.Summary, n)
 	for i := range class {
 		class[i] = syntheticStudent(random, catalogue, i)
 	}
 	return class
 }
 
-func syntheticStudent(random *rand.Rand, catalogue []mistakes.Mistake, i int) attention.Summary {
+func syntheticStudent(random *rand.Rand, catalogue []mistakes.Mistake, i int) summary.Summary {
 	name := firstNames[random.IntN(len(firstNames))] + " " + lastNames[random.IntN(len(lastNames))]
 	language := languages[random.IntN(len(languages))]
-	submission := attention.Summary{
+	submission := summary.Summary{
 		ID: fmt.Sprintf("s%05d", i+1), Name: name, Program: "leader", Language: language, MaxScore: 10000, HiddenCases: 12,
 		Fingerprint: fmt.Sprintf("%064x", i), CPUMS: 300 + random.Int64N(200), PeakRSSKB: 9000 + random.Int64N(2000),
 	}
@@ -138,7 +138,7 @@ func syntheticStudent(random *rand.Rand, catalogue []mistakes.Mistake, i int) at
 	case dice < 65:
 		submission.Verdict, reached = result.WrongAnswer, 2+random.IntN(5)
 		mistake := catalogue[int(float64(len(catalogue))*random.Float64()*random.Float64()*random.Float64())]
-		submission.Mistakes = append(submission.Mistakes, attention.ClaimedMistake{
+		submission.Mistakes = append(submission.Mistakes, summary.ClaimedMistake{
 			ID: mistake.ID, Title: mistake.Title, Certain: random.IntN(5) > 0,
 		})
 	default:
@@ -155,7 +155,7 @@ func syntheticStudent(random *rand.Rand, catalogue []mistakes.Mistake, i int) at
 		if reached == 0 {
 			score = 0
 		}
-		submission.Stages = append(submission.Stages, attention.StageScore{
+		submission.Stages = append(submission.Stages, summary.StageScore{
 			ID: stage.ID, Title: stage.Title, Score: score, MaxScore: maxScore,
 		})
 		submission.Score += score

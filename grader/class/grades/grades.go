@@ -15,6 +15,7 @@ import (
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/report/attention"
 	"isrgrade/grader/class/report/pages"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/class/session"
 	"isrgrade/grader/class/store/folder"
 	"isrgrade/grader/class/store/manifest"
@@ -52,7 +53,7 @@ type Grades struct {
 func (b Grades) Index() attention.Index {
 	roster := cmp.Or(attention.IndexOf(b.Run, b.Store, nil).Roster, b.Roster)
 	index := attention.Index{Roster: roster, OtherCases: b.OtherCases, Notices: b.Notices}
-	index.Summaries = attention.SummarizeAll(b.Results)
+	index.Summaries = summary.OfAll(b.Results)
 	return index
 }
 

@@ -13,6 +13,7 @@ import (
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/report/attention"
 	"isrgrade/grader/class/report/pages"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/class/store/folder"
 	"isrgrade/grader/class/store/journal"
 	"isrgrade/grader/class/store/manifest"
@@ -189,7 +190,7 @@ func (s *Session) currentFacts(
 			return nil, err
 		}
 		decided := s.adjustmentOf(submission).Apply(measured, m.Terms())
-		index.Summaries = append(index.Summaries, attention.Summarize(decided))
+		index.Summaries = append(index.Summaries, summary.Of(decided))
 		all[submission.ID] = decision.Facts{}
 		if !submission.IsPlaceholder() {
 			isDraft := m.Roster != nil &&

@@ -14,6 +14,7 @@ import (
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/record/uploaded"
 	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/result"
 )
 
@@ -189,7 +190,7 @@ func (s situation) class(known uploaded.Rows) gradeplan.ClassWork {
 	if s.gone {
 		class.Gone = []students.Person{{ID: "5", Name: "Ann Ash"}}
 	}
-	index := attention.Index{Summaries: attention.SummarizeAll(class.Results)}
+	index := attention.Index{Summaries: summary.OfAll(class.Results)}
 	index.Notices.Sheets.Rows = known
 	for _, student := range class.Ungraded {
 		index.Notices.WithoutResult = append(index.Notices.WithoutResult, student.ID)

@@ -8,6 +8,7 @@ import (
 	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/review/summary"
 )
 
 // planAlone completes the options for a class that has no output folder, and therefore no decisions.
@@ -16,7 +17,7 @@ func (s *Sheet) planAlone(results []assessment.Assessment, options Options, veri
 	if options.Conclude != nil {
 		return s.Fill(options)
 	}
-	index := attention.Index{Summaries: attention.SummarizeAll(results)}
+	index := attention.Index{Summaries: summary.OfAll(results)}
 	index.Notices.Sheets.Rows = options.Rows
 	for _, student := range options.Ungraded {
 		index.Notices.WithoutResult = append(index.Notices.WithoutResult, student.ID)

@@ -81,3 +81,8 @@ func (a Assessment) Conceal(show result.Show) Assessment {
 	a.Result = result.Conceal(a.Result, show)
 	return a
 }
+
+// IsAboutDecision reports whether a doubt has the kind [DoubtOverride] or [DoubtReview].
+func IsAboutDecision(doubt result.Doubt) bool {
+	return doubt.Kind == DoubtOverride || doubt.Kind == DoubtReview
+}

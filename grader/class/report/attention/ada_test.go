@@ -7,6 +7,7 @@ import (
 	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/record/uploaded"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/result"
 )
 
@@ -57,11 +58,11 @@ func (a adasRecord) build() StudentRecord {
 	return r
 }
 
-func (a adasRecord) summary() *Summary {
+func (a adasRecord) summary() *summary.Summary {
 	if a.noResult {
 		return nil
 	}
-	s := &Summary{
+	s := &summary.Summary{
 		ID: "ada", Program: "ada.c", Score: 80 * point, MaxScore: 100 * point,
 		PointsSet: a.pointsSet, Flaky: a.flaky, Doubts: a.doubts,
 	}

@@ -2,7 +2,7 @@
 // grades. Most entries are about one student, such as a zero or late work. A decision about that student "settles" the
 // entries that were on the list when it was made, which removes them. The package does no I/O.
 //
-// [IndexOf] and [Summarize] take the input from a stored run and its results. [Records] gathers the facts about each
+// [IndexOf] and [summary.Of] take the input from a stored run and its results. [Records] gathers the facts about each
 // student, and [Conclude] says what follows from them. The terminal, the class page, "grades fill" and "grades verify"
 // present those conclusions.
 package attention

@@ -8,6 +8,7 @@ import (
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/result"
 )
 
@@ -21,7 +22,7 @@ type rule struct {
 }
 
 // A change modifies the example class, whose only student, Ada, has 80 of 100 points and needs no attention.
-type change func(class *Index, ada *Summary)
+type change func(class *Index, ada *summary.Summary)
 
 func given(changes ...change) []change { return changes }
 func want(entries ...string) []string  { return entries }
@@ -35,7 +36,7 @@ var (
 
 func classWith(changes ...change) Index {
 	class := Index{
-		Summaries: []Summary{{ID: "ada", Name: "Ada", Program: "ada.py", Verdict: result.WrongAnswer, Score: 80 * point, MaxScore: 100 * point}},
+		Summaries: []summary.Summary{{ID: "ada", Name: "Ada", Program: "ada.py", Verdict: result.WrongAnswer, Score: 80 * point, MaxScore: 100 * point}},
 		Roster:    &students.RosterGaps{},
 		Notices:   Notices{Decisions: map[string]decision.Decision{}},
 	}
@@ -72,35 +73,35 @@ func matches(got, want string) bool {
 	return slices.EqualFunc(strings.Split(got, " | "), strings.Split(want, " | "), strings.Contains)
 }
 
-func crashes(_ *Index, ada *Summary)      { ada.Score, ada.Cause = 0, "it crashes" }
-func lateBy2Days(_ *Index, ada *Summary)  { ada.Late = late.FromCell("2 days late") }
-func flaky(_ *Index, ada *Summary)        { ada.Flaky = true }
-func starter(_ *Index, ada *Summary)      { ada.Starter = true }
-func draft(class *Index, _ *Summary)      { class.Roster.Drafts = personAda }
-func benMissing(class *Index, _ *Summary) { class.Roster.Missing = personBen }
-func ungraded(class *Index, _ *Summary)   { class.Notices.Ungraded = personBen }
+func crashes(_ *Index, ada *summary.Summary)      { ada.Score, ada.Cause = 0, "it crashes" }
+func lateBy2Days(_ *Index, ada *summary.Summary)  { ada.Late = late.FromCell("2 days late") }
+func flaky(_ *Index, ada *summary.Summary)        { ada.Flaky = true }
+func starter(_ *Index, ada *summary.Summary)      { ada.Starter = true }
+func draft(class *Index, _ *summary.Summary)      { class.Roster.Drafts = personAda }
+func benMissing(class *Index, _ *summary.Summary) { class.Roster.Missing = personBen }
+func ungraded(class *Index, _ *summary.Summary)   { class.Notices.Ungraded = personBen }
 
-func graderFails(_ *Index, ada *Summary) {
+func graderFails(_ *Index, ada *summary.Summary) {
 	ada.Verdict, ada.Score, ada.Cause = result.JudgeError, 0, "no compiler"
 }
 
-func benTypedText(class *Index, _ *Summary) {
+func benTypedText(class *Index, _ *summary.Summary) {
 	class.Roster.Missing = []students.Person{{ID: "ben", Name: "Ben", Note: "handed in text, no file"}}
 }
 
 func doubt(kind, text, program string) change {
-	return func(_ *Index, ada *Summary) {
+	return func(_ *Index, ada *summary.Summary) {
 		ada.Doubts = append(ada.Doubts, result.Doubt{Kind: kind, Text: text, Program: program})
 	}
 }
 
 func scores(points result.Points) change {
-	return func(_ *Index, ada *Summary) { ada.Score, ada.FirstFinding = points*point, "it is slow" }
+	return func(_ *Index, ada *summary.Summary) { ada.Score, ada.FirstFinding = points*point, "it is slow" }
 }
 
 // pointsSet gives Ada the result that a decision with points produces.
 func pointsSet(points result.Points) change {
-	return func(_ *Index, ada *Summary) {
+	return func(_ *Index, ada *summary.Summary) {
 		ada.GradedScore, ada.Score, ada.PointsSet = new(ada.Score), points*point, true
 	}
 }
@@ -110,7 +111,7 @@ func TestWhatIsListedAboutAProgram(t *testing.T) {
 		{"Lost points alone need no attention.", nil, nil},
 		{"A zero is listed with its cause.", given(crashes), want("under 30% | Ada (ada): it crashes")},
 		{"A compile error is a zero even without a known cause.",
-			given(func(_ *Index, ada *Summary) {
+			given(func(_ *Index, ada *summary.Summary) {
 				ada.Verdict, ada.Score = result.CompileFailed,
 					0
 			}), want("under 30% | Ada (ada)")},
@@ -119,7 +120,7 @@ func TestWhatIsListedAboutAProgram(t *testing.T) {
 		{"A late student's low score is listed too.", given(scores(2), lateBy2Days),
 			want("under 30% | 2 points", "late work | Ada")},
 		{"So is one that a deduction has taken.",
-			given(scores(2), func(_ *Index, ada *Summary) { ada.GradedScore, ada.Score = new(ada.Score), 0 }),
+			given(scores(2), func(_ *Index, ada *summary.Summary) { ada.GradedScore, ada.Score = new(ada.Score), 0 }),
 			want("under 30% | measured 2; it is slow")},
 		{"A failure of the grader is not a zero, and cannot be accepted.", given(graderFails), want("the grader failed | Ada (ada): no compiler | stays")},
 		{"Setting points ends a failure of the grader.", given(graderFails, pointsSet(85)), nil},
@@ -130,25 +131,25 @@ func TestWhatIsListedAboutAProgram(t *testing.T) {
 		{"Each doubt has its own entry.",
 			given(doubt(result.DoubtUnused, "b.txt", ""), doubt(result.DoubtUnused, "c.txt", "")), want("which file counts | b.txt", "which file counts | c.txt")},
 		{"A program that seems to use another dialect is listed.",
-			given(func(_ *Index, ada *Summary) { ada.OtherDialect = "course" }), want("another dialect | Ada (ada): course")},
-		{"A result from other cases is listed.", given(func(class *Index, _ *Summary) { class.OtherCases = []string{"ada"} }), want("other cases | Ada")},
+			given(func(_ *Index, ada *summary.Summary) { ada.OtherDialect = "course" }), want("another dialect | Ada (ada): course")},
+		{"A result from other cases is listed.", given(func(class *Index, _ *summary.Summary) { class.OtherCases = []string{"ada"} }), want("other cases | Ada")},
 		{
 			"A failure on an unscored trace is listed with its fault.",
-			given(func(_ *Index, ada *Summary) { ada.FailsUnscored, ada.FirstFinding = true, "it rejoins early" }),
+			given(func(_ *Index, ada *summary.Summary) { ada.FailsUnscored, ada.FirstFinding = true, "it rejoins early" }),
 			want("a trace that gives none | Ada (ada): it rejoins early"),
 		},
 		{"A score that depends on chance is listed.", given(flaky), want("depends on chance | Ada")},
 		{"A student is listed once for each reason.", given(lateBy2Days, crashes),
 			want("under 30% | Ada", "late work | Ada (ada): 2 days late")},
 		{"Control characters in a name are made visible.",
-			given(crashes, func(_ *Index, ada *Summary) { ada.Name = "A\x1b\nB" }), want("under 30% | A␛␊B (ada)")},
+			given(crashes, func(_ *Index, ada *summary.Summary) { ada.Name = "A\x1b\nB" }), want("under 30% | A␛␊B (ada)")},
 	})
 }
 
 func TestWhatIsListedAboutTheClass(t *testing.T) {
 	twice := []students.PersonSubmissions{{Person: personBen[0], Submissions: []string{"fri/501", "tue/501"}}}
-	inRoster := func(class *Index, _ *Summary) { class.Roster.Several = twice }
-	inSections := func(class *Index, ada *Summary) {
+	inRoster := func(class *Index, _ *summary.Summary) { class.Roster.Several = twice }
+	inSections := func(class *Index, ada *summary.Summary) {
 		class.Notices.InSeveralSections = twice
 		for _, id := range twice[0].Submissions {
 			ben := *ada
@@ -158,15 +159,15 @@ func TestWhatIsListedAboutTheClass(t *testing.T) {
 	}
 	both := want("who have several | Ben (fri/501): several", "who have several | Ben (tue/501): several")
 	check(t, []rule{
-		{"A class needs no roster.", given(func(class *Index, _ *Summary) { class.Roster = nil }), nil},
+		{"A class needs no roster.", given(func(class *Index, _ *summary.Summary) { class.Roster = nil }), nil},
 		{"A draft is listed.", given(draft), want("drafts | Ada")},
-		{"A submission that the roster lacks is listed.", given(func(class *Index, _ *Summary) { class.Roster.Unknown = personAda }), want("not in the roster | Ada")},
+		{"A submission that the roster lacks is listed.", given(func(class *Index, _ *summary.Summary) { class.Roster.Unknown = personAda }), want("not in the roster | Ada")},
 		{"A student who is missing is listed.", given(benMissing), want("students without a submission | Ben (ben)")},
 		{"Typed text is not a submission, but is mentioned.", given(benTypedText), want("without a submission | Ben (ben): handed in text, no file")},
 		{"Different files in two sections are listed.", given(inSections), both},
 		{"They are listed once if the roster shows them too.", given(inSections, inRoster), both},
 		{"A submission without a result cannot be accepted.", given(ungraded), want("without a current result | Ben | stays")},
-		{"Problems of the whole class come first, and cannot be accepted.", given(crashes, func(class *Index, _ *Summary) {
+		{"Problems of the whole class come first, and cannot be accepted.", given(crashes, func(class *Index, _ *summary.Summary) {
 			class.Notices.Settings, class.Notices.Warnings = []string{"no seed"}, []string{"no hidden cases"}
 		}), want("settings | no seed | stays", "cases | no hidden cases | stays", "under 30% | Ada")},
 	})

@@ -7,28 +7,29 @@ import (
 
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/review/summary"
 )
 
 func TestTheChoicesSuitTheDecisionAndTheSettings(t *testing.T) {
 	pointsFor := func(files string) change {
-		return func(class *Index, ada *Summary) {
+		return func(class *Index, ada *summary.Summary) {
 			ada.PointsSet = true
 			class.Notices.Decisions["ada"] = decision.Decision{
 				Points: &ada.Score, CanUndo: true, Seen: *withFiles(files), Now: *withFiles("new"),
 			}
 		}
 	}
-	lowWithDeduction := func(class *Index, ada *Summary) {
+	lowWithDeduction := func(class *Index, ada *summary.Summary) {
 		ada.Score = 5 * point
 		class.Notices.Decisions["ada"] = decision.Decision{Deduct: new(point), CanUndo: true}
 	}
 	memorized := func(hidden int, configFile string) change {
-		return func(class *Index, ada *Summary) {
+		return func(class *Index, ada *summary.Summary) {
 			ada.FailsUnscored, ada.Track, ada.HiddenCases = true, "produce", hidden
 			class.Notices.ConfigFile = configFile
 		}
 	}
-	lowAndUnmatched := func(class *Index, ada *Summary) {
+	lowAndUnmatched := func(class *Index, ada *summary.Summary) {
 		ada.Score = 5 * point
 		class.Roster.Unknown = []students.Person{{ID: "ada", Note: "it may be from Ben"}}
 	}
@@ -77,13 +78,13 @@ func TestPointsForOnlySomeOfTheStudentsOfAConcernHaveThePlaceholder(t *testing.T
 
 func TestWithoutARosterANumberedCopyIsListed(t *testing.T) {
 	copyOf := func(id string) change {
-		return func(class *Index, ada *Summary) {
+		return func(class *Index, ada *summary.Summary) {
 			second := *ada
 			second.ID = id + " (1)"
 			class.Summaries = append(class.Summaries, second)
 		}
 	}
-	noRoster := func(class *Index, _ *Summary) { class.Roster = nil }
+	noRoster := func(class *Index, _ *summary.Summary) { class.Roster = nil }
 	const note = "it may be from ada; to make it count, save it in place of that submission, and run batch"
 	check(t, []rule{
 		{"It may replace Ada's file.", given(noRoster, copyOf("ada")),

@@ -7,6 +7,7 @@ import (
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/record/uploaded"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/result"
 )
 
@@ -137,7 +138,7 @@ func TestWhomTheReminderToUploadNames(t *testing.T) {
 		{name: "one of two students has no row", noRow: true, text: "has left the course", want: true},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			class := Index{Summaries: []Summary{{ID: "ada", Score: point}, {ID: "ben", Score: point}}}
+			class := Index{Summaries: []summary.Summary{{ID: "ada", Score: point}, {ID: "ben", Score: point}}}
 			class.Notices.Sheets.Rows = uploaded.Rows{
 				{ID: "cy", Grade: cell(0)},
 			}

@@ -6,12 +6,13 @@ import (
 
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/late"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/result"
 )
 
 // accept records "decide --accept" for the entries that the student has after the changes so far.
 func accept(id string) change {
-	return func(class *Index, _ *Summary) {
+	return func(class *Index, _ *summary.Summary) {
 		facts := decision.Facts{Entries: EntryKeys(*class)[id]}
 		for _, s := range class.Summaries {
 			if s.ID == id {
@@ -34,7 +35,7 @@ func accept(id string) change {
 
 // amend modifies the decision about Ada.
 func amend(edit func(*decision.Decision)) change {
-	return func(class *Index, _ *Summary) {
+	return func(class *Index, _ *summary.Summary) {
 		d := class.Notices.Decisions["ada"]
 		edit(&d)
 		class.Notices.Decisions["ada"] = d
@@ -42,7 +43,7 @@ func amend(edit func(*decision.Decision)) change {
 }
 
 func notice(kind decision.EntryKind) change {
-	return func(class *Index, _ *Summary) {
+	return func(class *Index, _ *summary.Summary) {
 		entry := decision.Entry{Kind: kind, ID: "ada", Student: "Ada"}
 		class.Notices.Entries = append(class.Notices.Entries, entry)
 	}
@@ -73,7 +74,7 @@ func TestADecisionSettlesOnlyWhatTheInstructorSaw(t *testing.T) {
 }
 
 func TestWhatIsListedAboutADecision(t *testing.T) {
-	unused := func(class *Index, _ *Summary) { class.Notices.UnusedDecisions = personBen }
+	unused := func(class *Index, _ *summary.Summary) { class.Notices.UnusedDecisions = personBen }
 	check(t, []rule{
 		{"A bonus is not listed.", given(pointsSet(105)), nil},
 		{"A decision without a submission is listed.", given(unused),

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"isrgrade/grader/class/record/assessment"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/result"
 )
 
@@ -14,7 +15,7 @@ func TestAFlakyProgramNeedsAttention(t *testing.T) {
 	}
 	flaky := steady
 	flaky.Flaky = &result.Flaky{Case: "1-log/empty-log"}
-	class := Index{Summaries: []Summary{Summarize(steady), Summarize(flaky)}}
+	class := Index{Summaries: []summary.Summary{summary.Of(steady), summary.Of(flaky)}}
 	class.Summaries[0].ID, class.Summaries[1].ID = "steady", "flaky"
 	list := NeedsAttention(class)
 	if len(list) != 1 || len(list[0].Entries) != 1 || list[0].Entries[0].ID != "flaky" {

@@ -7,6 +7,7 @@ import (
 
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/result"
 )
 
@@ -65,7 +66,7 @@ func TestNoKindOfHoldEndsByANoteOrADeduction(t *testing.T) {
 		if !found {
 			continue
 		}
-		class := Index{Summaries: []Summary{*adasRecord{}.summary(), {ID: "ben", Program: "ben.c"}}}
+		class := Index{Summaries: []summary.Summary{*adasRecord{}.summary(), {ID: "ben", Program: "ben.c"}}}
 		cause(&class)
 		store, ada := decision.Store{}.Clone(), students.Student{ID: "ada"}
 		store.Rows = class.Notices.Sheets.Rows

@@ -1,43 +1,9 @@
 package attention
 
 import (
-	"fmt"
 	"strings"
 	"testing"
-
-	"isrgrade/grader/result"
 )
-
-func TestWhenFailedVariationsSuggestMemorizedAnswers(t *testing.T) {
-	for _, test := range []struct {
-		name             string
-		passes, failures int // of the variations of passed cases
-		verdict          result.Verdict
-		want             bool
-	}{
-		{"all fail", 0, 3, result.WrongAnswer, true},
-		{"nine of ten fail", 1, 9, result.WrongAnswer, true},
-		{"eight of ten fail", 2, 8, result.WrongAnswer, false},
-		{"too few to tell", 0, 2, result.WrongAnswer, false},
-		{"the grader failed", 0, 3, result.JudgeError, false},
-	} {
-		t.Run(test.name, func(t *testing.T) {
-			var r result.Result
-			r.Verdict = test.verdict
-			for i := range test.passes + test.failures {
-				name := fmt.Sprint(i)
-				varied := result.CaseResult{Hidden: true, VariationOf: name, Verdict: result.WrongAnswer}
-				if i < test.passes {
-					varied.Verdict = result.Accepted
-				}
-				r.Cases = append(r.Cases, result.CaseResult{Name: name, Verdict: result.Accepted}, varied)
-			}
-			if got := FailedVariations(r); (got != "") != test.want {
-				t.Errorf("got %q; want a sentence: %t", got, test.want)
-			}
-		})
-	}
-}
 
 func TestAProgramThatMayHaveMemorizedIsHeldAndOfferedPointsFirst(t *testing.T) {
 	for _, test := range []struct {

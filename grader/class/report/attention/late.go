@@ -10,6 +10,7 @@ import (
 	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/late"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
 	"isrgrade/internal/lists"
@@ -258,7 +259,7 @@ func (c Concern) lateChoices(out string) (all []Choice) {
 
 // knowsLateness reports whether the platform tells the lateness of any submission.
 func (class Index) knowsLateness() bool {
-	return slices.ContainsFunc(class.Summaries, func(s Summary) bool { return s.Late.IsKnown })
+	return slices.ContainsFunc(class.Summaries, func(s summary.Summary) bool { return s.Late.IsKnown })
 }
 
 // lateRemarks counts the late students by what the rule deducts, and says if the rule has nothing to work on.

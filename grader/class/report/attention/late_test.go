@@ -9,6 +9,7 @@ import (
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/result"
 )
 
@@ -54,7 +55,7 @@ func TestWhenTheLateRuleHoldsAScore(t *testing.T) {
 			Program: "a.c", Verdict: result.Accepted, Score: result.Hundred, MaxScore: result.Hundred,
 		}
 		ada := test.decided.Apply(assessment.Assessment{Result: right, ID: "ada", Late: test.late}, terms)
-		class := Index{Summaries: []Summary{Summarize(ada), {ID: "ben", Late: test.ben}}}
+		class := Index{Summaries: []summary.Summary{summary.Of(ada), {ID: "ben", Late: test.ben}}}
 		class.Notices.Terms = terms
 		class.Notices.Earlier = map[string][]decision.Version{"ada": test.earlier}
 		class.Notices.Versions = map[string]students.Version{"ada": {Upload: 1}}
@@ -115,7 +116,7 @@ func TestWhatAHoldOfLateWorkOffers(t *testing.T) {
 			Program: "a.c", Verdict: result.Accepted, Score: result.Hundred, MaxScore: result.Hundred,
 		}
 		ada := test.decided.Apply(assessment.Assessment{Result: right, ID: "ada", Late: test.now}, terms)
-		class := Index{Summaries: []Summary{Summarize(ada)}}
+		class := Index{Summaries: []summary.Summary{summary.Of(ada)}}
 		class.Notices.Terms = terms
 		class.Notices.Earlier = map[string][]decision.Version{"ada": {{Earned: result.Hundred, Late: test.earlier}}}
 		class.Notices.Decisions = map[string]decision.Decision{"ada": {

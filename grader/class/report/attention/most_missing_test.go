@@ -8,6 +8,7 @@ import (
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/record/uploaded"
+	"isrgrade/grader/class/review/summary"
 )
 
 func TestZerosAreNotOfferedForMostOfAClass(t *testing.T) {
@@ -17,7 +18,7 @@ func TestZerosAreNotOfferedForMostOfAClass(t *testing.T) {
 	}{{1, 2, true}, {1, 3, false}, {3, 3, true}, {3, 4, false}} {
 		class := Index{Roster: new(students.RosterGaps)}
 		for i := range test.graded {
-			class.Summaries = append(class.Summaries, Summary{ID: "g" + strconv.Itoa(i), Score: 100, MaxScore: 100})
+			class.Summaries = append(class.Summaries, summary.Summary{ID: "g" + strconv.Itoa(i), Score: 100, MaxScore: 100})
 		}
 		for i := range test.missing {
 			class.Roster.Missing = append(class.Roster.Missing, students.Person{ID: "m" + strconv.Itoa(i)})

@@ -6,6 +6,7 @@ import (
 
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/result"
 )
@@ -105,7 +106,7 @@ func TestTheNewFaultsAreNamedOnlyIfPointsWereSetForOtherFiles(t *testing.T) {
 }
 
 func TestNoKeySettlesAFailureOfTheGraderOrAScoreAboveTheMaximum(t *testing.T) {
-	class := Index{Summaries: []Summary{
+	class := Index{Summaries: []summary.Summary{
 		{ID: "ada", Program: "ada.c", Verdict: result.JudgeError},
 		{ID: "ben", Program: "ben.c", Score: 110 * point, MaxScore: 100 * point, PointsSet: true},
 		{ID: "cy", Program: "cy.c", Score: 80 * point, MaxScore: 100 * point, Flaky: true},

@@ -7,6 +7,7 @@ import (
 
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/uploaded"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/class/store/manifest"
 )
 
@@ -67,7 +68,7 @@ func Displaced(m manifest.Manifest, store decision.Store) map[string]string {
 	for _, student := range m.Submissions {
 		if m.Shard.Has(student.ID) && !slices.Contains(m.Ungraded, student.ID) {
 			pointsSet := class.Notices.Decisions[student.ID].Points != nil
-			summary := Summary{ID: student.ID, Program: student.Program, PointsSet: pointsSet}
+			summary := summary.Summary{ID: student.ID, Program: student.Program, PointsSet: pointsSet}
 			class.Summaries = append(class.Summaries, summary)
 		}
 	}

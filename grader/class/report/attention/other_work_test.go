@@ -8,6 +8,7 @@ import (
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/record/uploaded"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/result"
 )
@@ -20,7 +21,7 @@ func adasSubmissions(id string) decision.Entry {
 func classWithTwoOfAda() Index {
 	var class Index
 	for _, id := range []string{"ada", "ada-2", "ben"} {
-		class.Summaries = append(class.Summaries, Summary{ID: id, Program: id + ".c", Score: 8000, MaxScore: 10000})
+		class.Summaries = append(class.Summaries, summary.Summary{ID: id, Program: id + ".c", Score: 8000, MaxScore: 10000})
 	}
 	class.Notices.Sheets.SheetEntries = []decision.Entry{adasSubmissions("ada"), adasSubmissions("ada-2")}
 	class.Notices.Decisions = map[string]decision.Decision{}
@@ -176,7 +177,7 @@ func TestWhenASubmissionThatNamesAStudentIsSomebodyElses(t *testing.T) {
 		{"it has its own row", &StudentRecord{Rows: uploaded.Rows{{}}}, true},
 		{"it is left out of the roster", decided(true, decision.KeyNotInRoster), true},
 		{"it is left out of the sheet", decided(true, decision.KeyNotInSheet), true},
-		{"a copy of the results says that it is decided", &StudentRecord{Result: &Summary{IsDecided: true}}, true},
+		{"a copy of the results says that it is decided", &StudentRecord{Result: &summary.Summary{IsDecided: true}}, true},
 		{"only its zero is accepted", decided(true, decision.KeyZero), false},
 		{"it only has a deduction", decided(false, decision.KeyNotInRoster), false},
 	} {
@@ -248,7 +249,7 @@ func TestNobodyIsHeldForASubmissionThatHasLeftNoRecord(t *testing.T) {
 }
 
 func TestAGroupDoesNotTakeTheNameOfTheOnlyMemberInASheet(t *testing.T) {
-	class := Index{Summaries: []Summary{{ID: "red", Name: "Team Red", Program: "red.c"}}}
+	class := Index{Summaries: []summary.Summary{{ID: "red", Name: "Team Red", Program: "red.c"}}}
 	class.Notices.Members = map[string][]students.Member{"red": make([]students.Member, 2)}
 	class.Notices.Sheets.Rows = uploaded.Rows{{ID: "red", Name: "Ada Ash"}}
 	if got := Records(class)[0].Name; got != "Team Red" {

@@ -5,6 +5,7 @@ import (
 
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/result"
 )
 
@@ -15,11 +16,11 @@ import (
 const examplePenalty = "10%"
 
 // isCoveredByPenalty reports whether the output penalty has settled what the program's faults of output cost.
-func (s Summary) isCoveredByPenalty() bool { return s.HasOutputPenalty && s.ScoreIfFixed != nil }
+func isCoveredByPenalty(s summary.Summary) bool { return s.HasOutputPenalty && s.ScoreIfFixed != nil }
 
 // lowScoreKey returns the key of the question whether a low score is fair, under whichever heading it is asked.
-func (s Summary) lowScoreKey() string {
-	if s.measured() == 0 {
+func lowScoreKey(s summary.Summary) string {
+	if s.Measured() == 0 {
 		return decision.KeyZero
 	}
 	return decision.KeyCostlyFault
@@ -29,18 +30,18 @@ func (s Summary) lowScoreKey() string {
 // cover replies that cannot be read. It leaves out a low score, which has its own entry, and points that are set.
 func askUnreadableReplies(r StudentRecord) []Question {
 	s := r.program()
-	if !s.HasOutputPenalty || s.isLow() || s.PointsSet {
+	if !s.HasOutputPenalty || isLow(s) || s.PointsSet {
 		return nil
 	}
-	best := s.measured() + s.UnreadablePoints
+	best := s.Measured() + s.UnreadablePoints
 	if s.ScoreIfFixed != nil {
 		best = *s.ScoreIfFixed + s.UnreadablePoints
 	}
-	if best-s.measured() <= s.PenaltyShare {
+	if best-s.Measured() <= s.PenaltyShare {
 		return nil
 	}
 	const problem = "%s points; its replies cannot be read in cases that are worth %s more"
-	return r.askForPoints(decision.KeyUnreadable, fmt.Sprintf(problem, s.measured(), s.UnreadablePoints))
+	return r.askForPoints(decision.KeyUnreadable, fmt.Sprintf(problem, s.Measured(), s.UnreadablePoints))
 }
 
 // oldResultsWarning returns a warning if some results are too old for the output penalty, or nil.

@@ -9,6 +9,7 @@ import (
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/record/uploaded"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/internal/intake/downloadname"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
@@ -95,13 +96,13 @@ func askHangs(r StudentRecord) []Question {
 
 // warnUnlessLow is like warn, but leaves out a low score, which has its own entry.
 func (r StudentRecord) warnUnlessLow(key, warning string) []Question {
-	return r.askIf(warning != "" && !r.program().isLow(), key, warning)
+	return r.askIf(warning != "" && !isLow(r.program()), key, warning)
 }
 
 // askHiddenGap leaves out a program whose cases fail by faults of output, if the output penalty covers those.
 func askHiddenGap(r StudentRecord) []Question {
 	s := r.program()
-	return r.askIf(s.HiddenGap != "" && !s.isCoveredByPenalty(), decision.KeyHiddenCases, s.HiddenGap)
+	return r.askIf(s.HiddenGap != "" && !isCoveredByPenalty(s), decision.KeyHiddenCases, s.HiddenGap)
 }
 
 // askMemorized takes the place of askHiddenGap, whose key it then shares, if only the variations raise it.
@@ -188,15 +189,15 @@ func askOutdated(r StudentRecord) []Question {
 	all := ofKind(decision.KindOutdated)(r)
 	// Points were set for the faults of the old program, so the instructor needs those of the new one.
 	if s := r.program(); len(all) > 0 && s.PointsSet && r.Decision.Seen.Files != r.Decision.Now.Files {
-		all[0].Advice = wording.JoinWith("; ", all[0].Advice, s.newFaults())
+		all[0].Advice = wording.JoinWith("; ", all[0].Advice, newFaults(s))
 		all[0].HidesWork = r.Decision.Seen.Files == ""
 	}
 	return all
 }
 
 // newFaults says why a program that replaces another loses points, or returns "" if it loses none.
-func (s Summary) newFaults() string {
-	if s.measured() == s.MaxScore {
+func newFaults(s summary.Summary) string {
+	if s.Measured() == s.MaxScore {
 		return ""
 	}
 	if s.IfFixed != "" {
@@ -244,7 +245,7 @@ func askMissing(r StudentRecord) []Question {
 // lowPercent is the share of the points below which every score is listed.
 const lowPercent = 30
 
-func (s Summary) isLow() bool { return 100*s.measured() < lowPercent*s.MaxScore }
+func isLow(s summary.Summary) bool { return 100*s.Measured() < lowPercent*s.MaxScore }
 
 // askLowScore leaves out the starter, which has its own entry, and points that replace a low score other than a zero.
 func askLowScore(r StudentRecord) []Question {
@@ -252,14 +253,14 @@ func askLowScore(r StudentRecord) []Question {
 	switch {
 	case s.Verdict == result.JudgeError || s.Starter:
 		return nil
-	case s.measured() == 0 && (s.Cause != "" || s.Verdict == result.CompileFailed):
+	case s.Measured() == 0 && (s.Cause != "" || s.Verdict == result.CompileFailed):
 		return r.withLateWork(r.askForPoints(decision.KeyZero, cmp.Or(s.CostlyFault.Evidence, s.IfFixed, s.Cause)))
-	case s.isLow() && s.measured() > 0 && !s.PointsSet:
+	case isLow(s) && s.Measured() > 0 && !s.PointsSet:
 		problem := s.FirstFinding
-		if s.Score == s.measured() {
+		if s.Score == s.Measured() {
 			problem = wording.JoinWith(": ", s.Score.String()+" points", problem)
 		}
-		return r.withLateWork(r.askForPoints(s.lowScoreKey(), cmp.Or(s.CostlyFault.Evidence, problem)))
+		return r.withLateWork(r.askForPoints(lowScoreKey(s), cmp.Or(s.CostlyFault.Evidence, problem)))
 	}
 	return r.askIf(s.Cause != "", decision.KeyZeroByDeduction, s.Cause)
 }
@@ -267,7 +268,7 @@ func askLowScore(r StudentRecord) []Question {
 // askCostlyFault leaves out a low score, which has its own entry, and points that the instructor has already set.
 func askCostlyFault(r StudentRecord) []Question {
 	s := r.program()
-	if s.CostlyFault.Cause == "" || s.isLow() || s.PointsSet {
+	if s.CostlyFault.Cause == "" || isLow(s) || s.PointsSet {
 		return nil
 	}
 	return r.askForPoints(decision.KeyCostlyFault, s.CostlyFault.Evidence)
@@ -277,8 +278,8 @@ func askCostlyFault(r StudentRecord) []Question {
 func (r StudentRecord) askForPoints(key, problem string) []Question {
 	fault := r.program().CostlyFault
 	q := question(key, r.message(problem, ""))
-	if s := r.program(); s.Score != s.measured() { // The list shows the final score beside the entry.
-		q.Problem = wording.JoinWith("; ", "measured "+s.measured().String(), problem)
+	if s := r.program(); s.Score != s.Measured() { // The list shows the final score beside the entry.
+		q.Problem = wording.JoinWith("; ", "measured "+s.Measured().String(), problem)
 	}
 	q.Offer.Note = byHandNote
 	if fault.Cause != "" {
@@ -286,10 +287,6 @@ func (r StudentRecord) askForPoints(key, problem string) []Question {
 	}
 	q.Offer.ReplacesDeduction = r.Status.Late.IsLate() || r.Decision != nil && r.Decision.Deduct != nil
 	return []Question{q}
-}
-
-func isAboutDecision(doubt result.Doubt) bool {
-	return doubt.Kind == assessment.DoubtOverride || doubt.Kind == assessment.DoubtReview
 }
 
 func askDoubts(r StudentRecord) (all []Question) {
@@ -300,7 +297,7 @@ func askDoubts(r StudentRecord) (all []Question) {
 			advice = "to grade that one instead, decide with --program " + suggest.ShellWord(textfmt.Visible(doubt.Program))
 		}
 		key := string(decision.KindDoubt) + decision.KeyDetail + cmp.Or(doubt.Key, doubt.Text)
-		all = append(all, r.adviseIf(!isAboutDecision(doubt), key, cmp.Or(doubt.Problem, doubt.Text), advice)...)
+		all = append(all, r.adviseIf(!assessment.IsAboutDecision(doubt), key, cmp.Or(doubt.Problem, doubt.Text), advice)...)
 	}
 	return all
 }

@@ -9,6 +9,7 @@ import (
 	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/record/uploaded"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/result"
 )
 
@@ -16,13 +17,13 @@ func TestAQuestionGivesWayToAMoreSpecificOne(t *testing.T) {
 	for _, test := range []struct {
 		name     string
 		ask      func(StudentRecord) []Question
-		replaces func(*Summary)
+		replaces func(*summary.Summary)
 	}{
-		{"crashes, and a low score", askCrashes, func(s *Summary) { s.Score = 1000 }},
-		{"a further trace, and edited cases", askUnscoredTrace, func(s *Summary) { s.EditedCases = "fails them" }},
-		{"a gap, and the output penalty", askHiddenGap, func(s *Summary) { s.ScoreIfFixed = new(result.Hundred) }},
+		{"crashes, and a low score", askCrashes, func(s *summary.Summary) { s.Score = 1000 }},
+		{"a further trace, and edited cases", askUnscoredTrace, func(s *summary.Summary) { s.EditedCases = "fails them" }},
+		{"a gap, and the output penalty", askHiddenGap, func(s *summary.Summary) { s.ScoreIfFixed = new(result.Hundred) }},
 	} {
-		s := Summary{
+		s := summary.Summary{
 			Program: "a.c", Score: 6000, MaxScore: 10000,
 			Crashes: "it crashes", FailsUnscored: true, HiddenGap: "a gap", HasOutputPenalty: true,
 		}
@@ -48,7 +49,7 @@ func TestWhenAStudentOfTheRosterIsListedAsMissing(t *testing.T) {
 	}{
 		{"nothing else is known", "", StudentRecord{}, plain},
 		{"the row is accepted", "", StudentRecord{Rows: accepted}, unlisted},
-		{"and there is a result", "", StudentRecord{Rows: accepted, Result: new(Summary)}, plain},
+		{"and there is a result", "", StudentRecord{Rows: accepted, Result: new(summary.Summary)}, plain},
 		{"the worksheet has work", "", StudentRecord{Rows: handedIn}, inWorksheet},
 		{"it is typed text", "typed text", StudentRecord{Rows: handedIn}, "typed text"},
 		{
@@ -79,7 +80,7 @@ func TestAnotherProgramIsSuggestedOnlyIfItCanEarnPoints(t *testing.T) {
 	for doubt, want := range map[result.Doubt]bool{
 		{Program: "b.c"}: true, {}: false, {Kind: result.DoubtUnused, Program: "b.c"}: false,
 	} {
-		got := askDoubts(StudentRecord{Result: &Summary{Program: "a.c", Doubts: []result.Doubt{doubt}}})
+		got := askDoubts(StudentRecord{Result: &summary.Summary{Program: "a.c", Doubts: []result.Doubt{doubt}}})
 		if strings.Contains(got[0].Advice, "--program") != want {
 			t.Errorf("%+v: the advice is %q", doubt, got[0].Advice)
 		}
@@ -88,7 +89,7 @@ func TestAnotherProgramIsSuggestedOnlyIfItCanEarnPoints(t *testing.T) {
 
 func TestANewerSubmissionIsAskedAboutUntilItIsAccepted(t *testing.T) {
 	row := uploaded.Row{Submission: uploaded.SubmissionState{IsNewer: true}}
-	r := StudentRecord{Result: &Summary{Program: "a.c"}, Rows: uploaded.Rows{row}}
+	r := StudentRecord{Result: &summary.Summary{Program: "a.c"}, Rows: uploaded.Rows{row}}
 	before := askNewer(r)
 	r.Decision = &decision.Decision{}
 	r.Decision.Seen.SheetEntries = []string{decision.ResubmissionKey(row)}
@@ -108,7 +109,7 @@ func TestOnlyADeductionIsBlamedForAFinalZero(t *testing.T) {
 }
 
 func TestOnlyAStudentWithPointsAndNoProgramIsAbsent(t *testing.T) {
-	for _, s := range []Summary{{Program: "a.c", PointsSet: true}, {}} {
+	for _, s := range []summary.Summary{{Program: "a.c", PointsSet: true}, {}} {
 		if s.IsAbsent() {
 			t.Errorf("%+v is absent", s)
 		}
@@ -149,13 +150,13 @@ func TestWhichQuestionOffersADeductionOrAZero(t *testing.T) {
 
 func TestOnlyAKnownCauseIsNamedForANewProgram(t *testing.T) {
 	for _, test := range []struct {
-		summary Summary
+		summary summary.Summary
 		want    string
 	}{
-		{Summary{MaxScore: 10000, Cause: "it crashes"}, "the cause: it crashes"},
-		{Summary{MaxScore: 10000, FirstFinding: "it shrinks early"}, "its first finding: it shrinks early"},
-		{Summary{MaxScore: 10000}, ""},
-		{Summary{MaxScore: 10000, Cause: "the disk is full", Verdict: result.JudgeError}, ""},
+		{summary.Summary{MaxScore: 10000, Cause: "it crashes"}, "the cause: it crashes"},
+		{summary.Summary{MaxScore: 10000, FirstFinding: "it shrinks early"}, "its first finding: it shrinks early"},
+		{summary.Summary{MaxScore: 10000}, ""},
+		{summary.Summary{MaxScore: 10000, Cause: "the disk is full", Verdict: result.JudgeError}, ""},
 	} {
 		if got := test.summary.newFaults(); got != test.want {
 			t.Errorf("got %q, want %q", got, test.want)

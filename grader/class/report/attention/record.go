@@ -10,6 +10,7 @@ import (
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/record/uploaded"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/internal/intake/downloadname"
 	"isrgrade/internal/lists"
 )
@@ -17,7 +18,7 @@ import (
 // A StudentRecord holds all that is known about one student or group. Only [Conclude] draws conclusions from it.
 type StudentRecord struct {
 	ID, Name string
-	Result   *Summary           // of the present files, with the decision applied; nil if there is none
+	Result   *summary.Summary   // of the present files, with the decision applied; nil if there is none
 	Decision *decision.Decision // nil if there is none
 	// Rows says what the platform last showed of each member, and which versions of the submission were graded.
 	Rows   uploaded.Rows
@@ -53,9 +54,9 @@ func (r StudentRecord) hasProgram() bool {
 }
 
 // program returns the result of the student's program, or the zero value.
-func (r StudentRecord) program() Summary {
+func (r StudentRecord) program() summary.Summary {
 	if !r.hasProgram() {
-		return Summary{}
+		return summary.Summary{}
 	}
 	return *r.Result
 }

@@ -9,6 +9,7 @@ import (
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/result"
 )
@@ -29,7 +30,7 @@ func TestWhichScoreIsAskedAboutAsZeroLowOrCostly(t *testing.T) {
 		{"points make up for it", 6000, "", "a typo", true, "", ""},
 		{"a deduction takes everything", 6000, "a deduction", "", false, decision.KeyZeroByDeduction, ""},
 	} {
-		s := Summary{Program: "a.c", Score: test.measured, MaxScore: 10000, Cause: test.cause, PointsSet: test.isSet}
+		s := summary.Summary{Program: "a.c", Score: test.measured, MaxScore: 10000, Cause: test.cause, PointsSet: test.isSet}
 		s.CostlyFault.Cause = test.costly
 		keyOf := func(asked []Question) string { return append(asked, Question{})[0].key }
 		r := StudentRecord{Result: &s}
@@ -72,95 +73,12 @@ func TestWhichCopiedResultsCountAsDecided(t *testing.T) {
 	} {
 		a := assessment.Assessment{Reviewed: test.isReviewed, PointsSet: test.isSet, Program: "a.c"}
 		a.Doubts = []result.Doubt{{Kind: test.doubt}}
-		s := Summarize(a)
+		s := summary.Of(a)
 		if s.IsDecided != test.want || unlessDecided(StudentRecord{Result: &s}) == test.want {
 			t.Errorf("%s: is decided: %t", test.name, s.IsDecided)
 		}
 		if !unlessDecided(StudentRecord{Result: &s, Decision: new(decision.Decision)}) {
 			t.Errorf("%s: the result overrules the output folder's decision", test.name)
-		}
-	}
-}
-
-// casesOf returns a case for each letter: P passes, F fails, and C crashes. Those after the blank are hidden. If
-// isVaried is set, each of them is a variation of the visible case at its position.
-func casesOf(letters string, isVaried bool) (all []result.CaseResult) {
-	verdicts := map[rune]result.Verdict{'P': result.Accepted, 'F': result.WrongAnswer, 'C': result.RunTimeError}
-	for part, word := range strings.Split(letters, " ") {
-		for i, letter := range word {
-			c := result.CaseResult{Name: fmt.Sprint(part, i), Hidden: part == 1, Verdict: verdicts[letter]}
-			if c.Hidden && isVaried {
-				c.VariationOf = fmt.Sprint(0, i)
-			}
-			all = append(all, c)
-		}
-	}
-	return all
-}
-
-func TestWithoutVariationsOnlyAnExtremeGapIsReported(t *testing.T) {
-	for _, test := range []struct {
-		cases        string
-		verdict      result.Verdict
-		editedFailed int
-		want         bool
-	}{
-		{"PP FF", result.WrongAnswer, 0, true},
-		{"PP PF", result.WrongAnswer, 0, false},
-		{"PF FF", result.WrongAnswer, 0, false},
-		{"PP", result.Accepted, 0, false},
-		{"PP FF", result.JudgeError, 0, false},
-		{"PP FF", result.WrongAnswer, 20, false},
-	} {
-		var r result.Result
-		r.Cases = casesOf(test.cases, false)
-		r.Verdict = test.verdict
-		r.Edited = &result.EditedCases{Run: 20, Failed: test.editedFailed}
-		if got := HiddenGap(r); (got != "") != test.want {
-			t.Errorf("%+v: got %q", test, got)
-		}
-	}
-}
-
-func TestWhichVariationsAGapIsBlamedOn(t *testing.T) {
-	for letters, want := range map[string]string{
-		"PPPF FFPP": "passes 3 visible cases, but fails 2 of them with other numbers",
-		"PFFF FPPP": "fails 3 visible cases, but passes 3 of them with other numbers",
-	} {
-		var r result.Result
-		r.Cases = casesOf(letters, true)
-		for i := range r.Cases {
-			r.Cases[i].MaxScore = result.Hundred / 8
-		}
-		if got := HiddenGap(r); got != want {
-			t.Errorf("%s: got %q, want %q", letters, got, want)
-		}
-	}
-}
-
-func TestWhichCrashesCountTowardMostCases(t *testing.T) {
-	for _, test := range []struct {
-		cases                           string
-		hasPenalty, passesIfFixed, want bool
-	}{
-		{"CCP", false, false, true},
-		{"FFP", false, false, false},
-		{"CCP", false, true, true},
-		{"CCP", true, false, true},
-		{"CCP", true, true, false},
-		{"P CC", false, false, true},
-		{"P CC", true, false, false},
-	} {
-		var r result.Result
-		r.Score, r.Cases = 1000, casesOf(test.cases, false)
-		if test.hasPenalty {
-			r.OutputPenalty = new(result.Points(1000))
-		}
-		for i := range r.Cases {
-			r.Cases[i].PassesIfFixed = test.passesIfFixed
-		}
-		if got := frequentEnding(r, result.RunTimeError, "crashes"); (got != "") != test.want {
-			t.Errorf("%+v: got %q", test, got)
 		}
 	}
 }
@@ -174,7 +92,7 @@ func TestWhatIsSaidOfAClassAsAWhole(t *testing.T) {
 		{3, "", false, true, true}, {3, "produce", false, false, true}, {4, "", false, true, false}} {
 		class := Index{Notices: Notices{AcceptedTrack: test.accepted, Versions: map[string]students.Version{}}}
 		for i := range 4 {
-			s := Summary{ID: fmt.Sprint(i), Language: "C", Prebuilt: i < test.count}
+			s := summary.Summary{ID: fmt.Sprint(i), Language: "C", Prebuilt: i < test.count}
 			if s.Prebuilt {
 				s.AlsoTrack = "produce"
 			}

@@ -8,12 +8,13 @@ import (
 	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/record/uploaded"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/result"
 )
 
 // row adds a person to the grade sheets. A nil grade means that the sheet was read, but neither filled in nor verified.
 func row(id, name string, grade *uploaded.Grade) change {
-	return func(class *Index, _ *Summary) {
+	return func(class *Index, _ *summary.Summary) {
 		student := students.Student{ID: id, Name: name, Keys: []string{name}}
 		class.Notices.Sheets.Rows = append(class.Notices.Sheets.Rows,
 			uploaded.Row{Student: student, Grade: grade})
@@ -23,7 +24,7 @@ func row(id, name string, grade *uploaded.Grade) change {
 func cell(points result.Points) *uploaded.Grade { return &uploaded.Grade{Points: new(points * point)} }
 
 func sheetEntry(kind decision.EntryKind, id string) change {
-	return func(class *Index, _ *Summary) {
+	return func(class *Index, _ *summary.Summary) {
 		entry := decision.Entry{Kind: kind, ID: id, Student: id}
 		class.Notices.Sheets.SheetEntries = append(class.Notices.Sheets.SheetEntries, entry)
 	}
@@ -31,9 +32,9 @@ func sheetEntry(kind decision.EntryKind, id string) change {
 
 // withoutRow adds submissions that the grade sheet lacks.
 func withoutRow(ids ...string) change {
-	return func(class *Index, ada *Summary) {
+	return func(class *Index, ada *summary.Summary) {
 		for _, id := range ids {
-			class.Summaries = append(class.Summaries, Summary{ID: id, Program: id + ".py", Score: 50 * point, MaxScore: 100 * point})
+			class.Summaries = append(class.Summaries, summary.Summary{ID: id, Program: id + ".py", Score: 50 * point, MaxScore: 100 * point})
 			sheetEntry(decision.KindNotInSheet, id)(class, ada)
 		}
 	}
@@ -68,7 +69,9 @@ func TestGradesThatThePlatformLacksAreListed(t *testing.T) {
 
 func TestWhatAGradeSheetAddsToTheList(t *testing.T) {
 	status := func(s decision.Status) change {
-		return func(class *Index, _ *Summary) { class.Notices.Sheets.Statuses = map[string]decision.Status{"ada": s} }
+		return func(class *Index, _ *summary.Summary) {
+			class.Notices.Sheets.Statuses = map[string]decision.Status{"ada": s}
+		}
 	}
 	benInSheet, benZero := sheetEntry(decision.KindNoSubmission, "ben"), row("ben", "Ben", cell(0))
 	filled := row("ada", "Ada", cell(80))
@@ -93,7 +96,7 @@ func TestWhatAGradeSheetAddsToTheList(t *testing.T) {
 
 func TestAResubmissionInMoodleIsListed(t *testing.T) {
 	handedIn := func(date string) change {
-		return func(class *Index, _ *Summary) {
+		return func(class *Index, _ *summary.Summary) {
 			for i := range class.Notices.Sheets.Rows {
 				class.Notices.Sheets.Rows[i].Submission = uploaded.SubmissionState{Dates: []string{"1 March", date}, IsNewer: true}
 			}

@@ -7,12 +7,13 @@ import (
 	"pgregory.net/rapid"
 
 	"isrgrade/grader/class/record/assessment"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/result"
 	"isrgrade/internal/textfmt"
 )
 
 func attentionOf(r assessment.Assessment) Attention {
-	return NeedsAttention(Index{Summaries: []Summary{Summarize(r)}})
+	return NeedsAttention(Index{Summaries: []summary.Summary{summary.Of(r)}})
 }
 
 func TestEachZeroIsListedWithItsCause(t *testing.T) {
@@ -69,14 +70,14 @@ func TestAnEntryIsSafeToPrint(t *testing.T) {
 }
 
 func TestARightProgramHasNoCauseOfZeroEvenIfNoCaseHasPoints(t *testing.T) {
-	if got := Summarize(assessment.Assessment{Verdict: result.Accepted, Notes: []string{"a note"}}).Cause; got != "" {
+	if got := summary.Of(assessment.Assessment{Verdict: result.Accepted, Notes: []string{"a note"}}).Cause; got != "" {
 		t.Errorf("got %q", got)
 	}
 }
 
 func TestOnlySettingsThatDifferFromTheAssignmentsAreNoted(t *testing.T) {
 	for _, differs := range [][]string{nil, {"dialect"}} {
-		got := Summarize(assessment.Assessment{FolderSettings: &result.FolderSettings{Differs: differs}})
+		got := summary.Of(assessment.Assessment{FolderSettings: &result.FolderSettings{Differs: differs}})
 		if got.HasOtherSettings != (differs != nil) {
 			t.Errorf("if %q differ: got %t", differs, got.HasOtherSettings)
 		}

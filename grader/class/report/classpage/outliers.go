@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/internal/webpage"
 )
 
@@ -24,7 +24,7 @@ const (
 // that one submission used. A submission is compared with the others in its language, and must exceed both
 // Tukey's outer fence (see [outerFence]) and twice the median. The fence alone would flag tiny differences when
 // all submissions use about the same amount.
-func outliers(class []attention.Summary, use func(attention.Summary) int64) []outlier {
+func outliers(class []summary.Summary, use func(summary.Summary) int64) []outlier {
 	var found []outlier
 	for _, members := range byLanguage(class) {
 		if len(members) < minSampleSize {
@@ -48,7 +48,7 @@ func outliers(class []attention.Summary, use func(attention.Summary) int64) []ou
 }
 
 // byLanguage returns the indexes of the submissions that were run, grouped by programming language.
-func byLanguage(class []attention.Summary) map[string][]int {
+func byLanguage(class []summary.Summary) map[string][]int {
 	members := map[string][]int{}
 	for i, submission := range class {
 		if submission.PeakRSSKB > 0 { // a submission that never ran has no peak memory
@@ -80,8 +80,8 @@ func memoryText(kib int64) string {
 }
 
 func outlierViews(
-	class []attention.Summary, people []person, minExtra int64,
-	use func(attention.Summary) int64, unit func(int64) string,
+	class []summary.Summary, people []person, minExtra int64,
+	use func(summary.Summary) int64, unit func(int64) string,
 ) []outlierView {
 	var views []outlierView
 	for _, o := range outliers(class, use) {

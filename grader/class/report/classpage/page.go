@@ -14,6 +14,7 @@ import (
 	"sync"
 
 	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/internal/copies"
 	"isrgrade/grader/internal/intake/downloadname"
 	"isrgrade/grader/internal/webpage"
@@ -53,7 +54,7 @@ type indexView struct {
 	Median, MaxScore result.Points
 	Verdicts         []countView
 	Bins             []binView
-	Stages           []attention.StageScore // the columns of the table of submissions
+	Stages           []summary.StageScore // the columns of the table of submissions
 	Distributions    []distributionView
 	Topics           []topicView
 	Unfinished       []countView
@@ -104,7 +105,7 @@ type topicView struct {
 	Faults []countView
 }
 
-func topicViews(class []attention.Summary, index attention.Index, people []person) (views []topicView) {
+func topicViews(class []summary.Summary, index attention.Index, people []person) (views []topicView) {
 	topics, faults := byTopic(class, index.Topic)
 	for _, topic := range topics {
 		bars := countViews(byFrequency(faults[topic.Title]), people)
@@ -153,29 +154,29 @@ const chunkRows = 200
 func newIndexView(frame webpage.Frame, index attention.Index) indexView {
 	class := textfmt.MapStrings(index.Summaries, textfmt.Visible)
 	people := peopleOf(class, index)
-	scored := lists.Filter(class, attention.Summary.HasScore)
+	scored := lists.Filter(class, summary.Summary.HasScore)
 	view := indexView{
 		Frame: frame, Count: len(class), Scored: len(scored), MinSampleSize: minSampleSize,
-		Absent:   len(lists.Filter(class, attention.Summary.IsAbsent)),
+		Absent:   len(lists.Filter(class, summary.Summary.IsAbsent)),
 		Verdicts: countViews(byVerdict(class), people),
 		Topics:   topicViews(class, index, people),
 		Clusters: countViews(unexplainedClusters(class), people),
 		Copies:   duplicatesViews(findDuplicates(class), people), Date: textfmt.Visible(index.Date),
 		Bins: binViews(scoreBins(scored)), Stages: stagesOf(class),
-		CPU: outlierViews(class, people, minExtraCPUMS, func(s attention.Summary) int64 { return s.CPUMS },
+		CPU: outlierViews(class, people, minExtraCPUMS, func(s summary.Summary) int64 { return s.CPUMS },
 			func(ms int64) string { return strconv.FormatInt(ms, 10) + " ms" }),
-		Memory: outlierViews(class, people, minExtraKiB, func(s attention.Summary) int64 { return s.PeakRSSKB },
+		Memory: outlierViews(class, people, minExtraKiB, func(s summary.Summary) int64 { return s.PeakRSSKB },
 			memoryText),
 	}
 	if len(class) > 0 { // all submissions of a class are graded on the same track
 		view.Exercise, view.Edition = class[0].Track, index.Edition
 	}
 	// Points that were set without a submission, or after a failure of the grader, belong to no stage.
-	measured := lists.Filter(class, func(s attention.Summary) bool {
+	measured := lists.Filter(class, func(s summary.Summary) bool {
 		return !s.IsAbsent() && s.Verdict != result.JudgeError
 	})
 	view.Distributions = distributionViews(stageDistributions(measured, view.Stages), len(measured))
-	view.HasOutputFaults = slices.ContainsFunc(class, func(s attention.Summary) bool { return s.LostToOutput > 0 })
+	view.HasOutputFaults = slices.ContainsFunc(class, func(s summary.Summary) bool { return s.LostToOutput > 0 })
 	view.Unfinished = countViews(byUnfinishedStage(class), people)
 	view.Missing = missingViews(index)
 	view.Remarks = index.Remarks()
@@ -193,7 +194,7 @@ func newIndexView(frame webpage.Frame, index attention.Index) indexView {
 	return view
 }
 
-func decisionViews(class []attention.Summary, people []person) []decisionView {
+func decisionViews(class []summary.Summary, people []person) []decisionView {
 	var views []decisionView
 	for i, submission := range class {
 		if submission.GradedScore != nil && submission.Override != "" {
@@ -209,7 +210,7 @@ func decisionViews(class []attention.Summary, people []person) []decisionView {
 
 // peopleOf returns the name, id and link of each submission. The argument class is a copy of index.Summaries whose strings
 // have been made safe to print by [textfmt.Visible]. The links are computed from the unchanged summaries in index.
-func peopleOf(class []attention.Summary, index attention.Index) []person {
+func peopleOf(class []summary.Summary, index attention.Index) []person {
 	people := make([]person, len(class))
 	uses := map[string]int{}
 	for i, submission := range class {
@@ -237,7 +238,7 @@ func href(path string) string {
 	return (&url.URL{Path: path}).String()
 }
 
-func totals(class []attention.Summary) (median, highest result.Points, hiddenText string) {
+func totals(class []summary.Summary) (median, highest result.Points, hiddenText string) {
 	var hidden, unscored int
 	var scores []result.Points
 	for _, submission := range class {
@@ -251,7 +252,7 @@ func totals(class []attention.Summary) (median, highest result.Points, hiddenTex
 	return Median(scores), highest, wording.HiddenCount(hidden, unscored)
 }
 
-func confinements(class []attention.Summary) []string {
+func confinements(class []summary.Summary) []string {
 	var levels []string
 	for _, submission := range class {
 		levels = append(levels, submission.Confinement)
@@ -288,7 +289,7 @@ func pick(people []person, chosen []int) []person {
 	return picked
 }
 
-func rowViews(class []attention.Summary, people []person, stages []attention.StageScore) []rowView {
+func rowViews(class []summary.Summary, people []person, stages []summary.StageScore) []rowView {
 	rows := make([]rowView, len(class))
 	for i, submission := range class {
 		rows[i] = rowView{
@@ -306,7 +307,7 @@ func rowViews(class []attention.Summary, people []person, stages []attention.Sta
 
 // stepsOf returns the arithmetic that the table shows below a score. It starts from the stages' cells, which have the
 // points without the faults of output.
-func stepsOf(s attention.Summary) (texts []string) {
+func stepsOf(s summary.Summary) (texts []string) {
 	if s.LostToOutput > 0 {
 		texts = append(texts, s.LostToOutput.String()+" lost to output")
 	}
@@ -319,7 +320,7 @@ func stepsOf(s attention.Summary) (texts []string) {
 	return texts
 }
 
-func stageCells(submission attention.Summary, stages []attention.StageScore) []stageCell {
+func stageCells(submission summary.Summary, stages []summary.StageScore) []stageCell {
 	cells := make([]stageCell, len(stages))
 	for i, stage := range stages {
 		cells[i].Stage = stage.ID
@@ -337,7 +338,7 @@ type tag string
 
 func (t tag) IsPhrase() bool { return strings.Contains(string(t), " ") }
 
-func faultIDs(s attention.Summary) []tag {
+func faultIDs(s summary.Summary) []tag {
 	var ids []tag
 	for _, mistake := range faultsOf(s) {
 		ids = append(ids, tag(wording.MistakeID(cmp.Or(mistake.ID, mistake.Title), mistake.Certain)))
@@ -354,12 +355,12 @@ func faultIDs(s attention.Summary) []tag {
 	return ids
 }
 
-func findDuplicates(class []attention.Summary) []copies.Group {
-	return copies.Find(class, func(s attention.Summary) string { return s.SHA256 }, func(s attention.Summary) string { return s.SourceSHA256 })
+func findDuplicates(class []summary.Summary) []copies.Group {
+	return copies.Find(class, func(s summary.Summary) string { return s.SHA256 }, func(s summary.Summary) string { return s.SourceSHA256 })
 }
 
 // CountCopies returns the number of submissions that the page lists as the same program as another.
-func CountCopies(class []attention.Summary) int {
+func CountCopies(class []summary.Summary) int {
 	isCopy := map[int]bool{}
 	for _, group := range findDuplicates(class) {
 		for _, member := range group.Members {

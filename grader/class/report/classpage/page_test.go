@@ -10,6 +10,7 @@ import (
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/record/uploaded"
 	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/result"
 )
 
@@ -24,7 +25,7 @@ func indexText(t *testing.T, index attention.Index) string {
 
 func TestTheClassPageOpensWithWhatNeedsAttention(t *testing.T) {
 	page := indexText(t, attention.Index{
-		Summaries: []attention.Summary{
+		Summaries: []summary.Summary{
 			{ID: "unbuilt", Verdict: result.CompileFailed}, {ID: "unjudged", Verdict: result.JudgeError},
 			{ID: "lucky", Verdict: result.Accepted, FailsUnscored: true}, {ID: "foreign", Verdict: result.WrongAnswer, OtherDialect: "course"},
 			{ID: "ordinary", Verdict: result.WrongAnswer},
@@ -44,9 +45,9 @@ func TestTheClassPageOpensWithWhatNeedsAttention(t *testing.T) {
 
 func TestAFewMillisecondsMakeNoOutlier(t *testing.T) {
 	for slowest, want := range map[int64]bool{9: false, 900: true} {
-		class := make([]attention.Summary, 8)
+		class := make([]summary.Summary, 8)
 		for i := range class {
-			class[i] = attention.Summary{Language: "C", CPUMS: 1, PeakRSSKB: 1000}
+			class[i] = summary.Summary{Language: "C", CPUMS: 1, PeakRSSKB: 1000}
 		}
 		class[0].CPUMS = slowest
 		page := indexText(t, attention.Index{Summaries: class})
@@ -57,7 +58,7 @@ func TestAFewMillisecondsMakeNoOutlier(t *testing.T) {
 }
 
 func TestOnlyStudentsOfTheSameNameShowTheirID(t *testing.T) {
-	page := indexText(t, attention.Index{Summaries: []attention.Summary{
+	page := indexText(t, attention.Index{Summaries: []summary.Summary{
 		{ID: "1", Name: "Li Wei"}, {ID: "2", Name: "li  wei"}, {ID: "3", Name: "Ada"}, {ID: "bo"}, {ID: "5", Name: "bo"},
 	}})
 	for id, want := range map[string]bool{"1": true, "2": true, "3": false, "bo": false, "5": true} {
@@ -68,22 +69,22 @@ func TestOnlyStudentsOfTheSameNameShowTheirID(t *testing.T) {
 }
 
 func TestWhichScoresAreMarkedAsChanged(t *testing.T) {
-	type summary = attention.Summary
+	type row = summary.Summary
 	set := assessment.Steps{{Kind: assessment.SetByHand, From: 8000, To: 5000}}
 	deducted := assessment.Steps{
 		{Kind: assessment.LateDeduction, From: 1110, To: 910}, {Kind: assessment.Deduction, From: 910, To: 810},
 	}
 	for _, test := range []struct {
 		situation string
-		summary   summary
+		summary   row
 		want      string
 	}{
-		{"nobody has decided", summary{Program: "a.c", Score: 8000}, ""},
-		{"points for an oral exam", summary{PointsSet: true, Steps: set}, "set to 50 by hand"},
-		{"the grader has failed", summary{Program: "a.c", Verdict: result.JudgeError}, ""},
-		{"points after that", summary{Program: "a.c", Verdict: result.JudgeError, Steps: set}, "set to 50 by hand"},
-		{"other points", summary{Program: "a.c", PointsSet: true, Steps: set}, "measured 80, set to 50 by hand"},
-		{"late work with a debug print, and a deduction", summary{Program: "a.c", LostToOutput: 200, Steps: deducted},
+		{"nobody has decided", row{Program: "a.c", Score: 8000}, ""},
+		{"points for an oral exam", row{PointsSet: true, Steps: set}, "set to 50 by hand"},
+		{"the grader has failed", row{Program: "a.c", Verdict: result.JudgeError}, ""},
+		{"points after that", row{Program: "a.c", Verdict: result.JudgeError, Steps: set}, "set to 50 by hand"},
+		{"other points", row{Program: "a.c", PointsSet: true, Steps: set}, "measured 80, set to 50 by hand"},
+		{"late work with a debug print, and a deduction", row{Program: "a.c", LostToOutput: 200, Steps: deducted},
 			"2 lost to output, measured 11.1, 2 deducted for lateness, 1 deducted"},
 	} {
 		if got := strings.Join(stepsOf(test.summary), ", "); got != test.want {
@@ -93,14 +94,14 @@ func TestWhichScoresAreMarkedAsChanged(t *testing.T) {
 }
 
 func TestTheFirstFindingStandsInOnlyForAnUnnamedMistake(t *testing.T) {
-	named := []attention.ClaimedMistake{{ID: "no-shrink", Certain: true}}
+	named := []summary.ClaimedMistake{{ID: "no-shrink", Certain: true}}
 	for _, test := range []struct {
-		summary attention.Summary
+		summary summary.Summary
 		want    []tag
 	}{
-		{attention.Summary{}, nil},
-		{attention.Summary{FirstFinding: "crashes"}, []tag{"crashes"}},
-		{attention.Summary{FirstFinding: "crashes", Mistakes: named}, []tag{"no-shrink"}},
+		{summary.Summary{}, nil},
+		{summary.Summary{FirstFinding: "crashes"}, []tag{"crashes"}},
+		{summary.Summary{FirstFinding: "crashes", Mistakes: named}, []tag{"no-shrink"}},
 	} {
 		if got := faultIDs(test.summary); !slices.Equal(got, test.want) {
 			t.Errorf("got %q, want %q", got, test.want)
@@ -110,7 +111,7 @@ func TestTheFirstFindingStandsInOnlyForAnUnnamedMistake(t *testing.T) {
 
 func TestOnlyAStudentWithoutASubmissionIsShownAsMissing(t *testing.T) {
 	index := attention.Index{
-		Summaries: []attention.Summary{{ID: "ada", Program: "a.c"}, {ID: "cy", PointsSet: true}},
+		Summaries: []summary.Summary{{ID: "ada", Program: "a.c"}, {ID: "cy", PointsSet: true}},
 		Roster: &students.RosterGaps{
 			Missing: []students.Person{{ID: "ben"}, {ID: "cy"}}, Unknown: []students.Person{{ID: "stranger"}},
 		},
@@ -127,7 +128,7 @@ func TestOnlyALongConcernOfALongListIsFolded(t *testing.T) {
 	for _, test := range []struct{ unbuilt, unjudged, want int }{{3, 0, 0}, {9, 0, 1}, {9, 2, 1}} {
 		var index attention.Index
 		for i := range test.unbuilt + test.unjudged {
-			summary := attention.Summary{ID: fmt.Sprint("s", i), Program: "a.c", Verdict: result.CompileFailed}
+			summary := summary.Summary{ID: fmt.Sprint("s", i), Program: "a.c", Verdict: result.CompileFailed}
 			if i >= test.unbuilt {
 				summary.Verdict = result.JudgeError
 			}
@@ -162,13 +163,13 @@ func TestOnlyALongHeadingWithCommandsIsFolded(t *testing.T) {
 }
 
 func TestAFailureOfTheGraderIsNoZeroOnTheClassPage(t *testing.T) {
-	stages := func(score result.Points) []attention.StageScore {
-		return []attention.StageScore{{ID: "1-log", Score: score, MaxScore: 10000}}
+	stages := func(score result.Points) []summary.StageScore {
+		return []summary.StageScore{{ID: "1-log", Score: score, MaxScore: 10000}}
 	}
-	right := attention.Summary{ID: "ada", Verdict: result.Accepted, Score: 10000, MaxScore: 10000,
+	right := summary.Summary{ID: "ada", Verdict: result.Accepted, Score: 10000, MaxScore: 10000,
 		Stages: stages(10000)}
-	failed := attention.Summary{ID: "ben", Verdict: result.JudgeError, MaxScore: 10000, Stages: stages(0)}
-	page := indexText(t, attention.Index{Summaries: []attention.Summary{right, failed}})
+	failed := summary.Summary{ID: "ben", Verdict: result.JudgeError, MaxScore: 10000, Stages: stages(0)}
+	page := indexText(t, attention.Index{Summaries: []summary.Summary{right, failed}})
 	for _, want := range []string{
 		"<strong>100</strong> <span>of 100 points, the median of 1 score</span>",
 		`<td class="points"></td><td data-label="1-log"></td>`,
@@ -178,14 +179,14 @@ func TestAFailureOfTheGraderIsNoZeroOnTheClassPage(t *testing.T) {
 			t.Errorf("the page lacks %q", want)
 		}
 	}
-	page = indexText(t, attention.Index{Summaries: []attention.Summary{failed}})
+	page = indexText(t, attention.Index{Summaries: []summary.Summary{failed}})
 	if !strings.Contains(page, "no scores") {
 		t.Error("a class without scores has a median")
 	}
 }
 
 func TestPointsWithoutASubmissionAreAScoreButNoSubmission(t *testing.T) {
-	page := indexText(t, attention.Index{Summaries: []attention.Summary{
+	page := indexText(t, attention.Index{Summaries: []summary.Summary{
 		{ID: "ada", Program: "a.py", Score: 2000, MaxScore: 2000},
 		{ID: "mia", PointsSet: true, Score: 1000, MaxScore: 2000},
 	}})
@@ -197,11 +198,11 @@ func TestPointsWithoutASubmissionAreAScoreButNoSubmission(t *testing.T) {
 }
 
 func TestARowHasThePagesWordsAboutItsStudent(t *testing.T) {
-	fault := attention.ClaimedMistake{ID: "shrink-at-limit", Title: "removes a follower"}
+	fault := summary.ClaimedMistake{ID: "shrink-at-limit", Title: "removes a follower"}
 	page := indexText(t, attention.Index{
 		Topic: func(string, string) string { return "Shrinking" },
-		Summaries: []attention.Summary{
-			{ID: "ada", Program: "a.py", Score: 90, MaxScore: 100, Faults: []attention.ClaimedMistake{fault}},
+		Summaries: []summary.Summary{
+			{ID: "ada", Program: "a.py", Score: 90, MaxScore: 100, Faults: []summary.ClaimedMistake{fault}},
 			{ID: "ben", Program: "b.py", Score: 90, MaxScore: 100, Override: "oral exam"},
 			{ID: "cy", Program: "c.py", Score: 90, MaxScore: 100, Crashes: "SIGSEGV"},
 		},
@@ -217,7 +218,7 @@ func TestARowHasThePagesWordsAboutItsStudent(t *testing.T) {
 
 func TestASampleOfMemoryMakesNoOutlier(t *testing.T) {
 	for largest, want := range map[int64]bool{1800: false, 90_000: true} {
-		class := slices.Repeat([]attention.Summary{{Language: "C", PeakRSSKB: 32}}, 8)
+		class := slices.Repeat([]summary.Summary{{Language: "C", PeakRSSKB: 32}}, 8)
 		class[0].PeakRSSKB = largest
 		page := indexText(t, attention.Index{Summaries: class})
 		if got := strings.Contains(page, "Peak memory"); got != want || strings.Contains(page, "0.0 MiB") {

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/internal/lists"
 )
@@ -11,7 +12,7 @@ import (
 // addSearchWords gives each row the words that the rest of the page has about its student, so that the search finds
 // them too: the faults with their topics, the entries of the list, and the note of a decision. The rows are in the
 // order of class.
-func addSearchWords(rows []rowView, class []attention.Summary, index attention.Index, list attention.Attention) {
+func addSearchWords(rows []rowView, class []summary.Summary, index attention.Index, list attention.Attention) {
 	entries := map[string][]string{}
 	for _, concern := range list {
 		for _, entry := range concern.Entries {

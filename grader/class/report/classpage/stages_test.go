@@ -7,12 +7,13 @@ import (
 
 	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/result"
 )
 
 // lastStage returns the summary of a result with one stage, in which each of count cases is worth 5 points. The
 // result lists the named cases. A name that begins with "-" fails, and one that ends with "?" is hidden.
-func lastStage(count int, names ...string) attention.Summary {
+func lastStage(count int, names ...string) summary.Summary {
 	var r assessment.Assessment
 	stage := result.StageResult{ID: "7-last", Cases: count, MaxScore: result.Points(500 * count)}
 	for _, name := range names {
@@ -25,11 +26,11 @@ func lastStage(count int, names ...string) attention.Summary {
 		r.Cases = append(r.Cases, c)
 	}
 	r.Stages = []result.StageResult{stage}
-	return attention.Summarize(r)
+	return summary.Of(r)
 }
 
 func TestTheChartJudgesAStageByItsOwnCases(t *testing.T) {
-	type class = []attention.Summary
+	type class = []summary.Summary
 	right := lastStage(2, "a", "all-rules-1")
 	// The counts are those of no points, under half, half or more, and all points.
 	for situation, row := range map[string]struct {
@@ -58,7 +59,7 @@ func TestTheChartJudgesAStageByItsOwnCases(t *testing.T) {
 
 func TestTheTableKeepsThePointsOfAllRulesInTheirStage(t *testing.T) {
 	summary := lastStage(3, "a", "all-rules-1", "-all-rules-2")
-	page := indexText(t, attention.Index{Summaries: []attention.Summary{summary}})
+	page := indexText(t, attention.Index{Summaries: []summary.Summary{summary}})
 	if !strings.Contains(page, `data-label="7-last">10<`) || strings.Contains(page, `data-label="all-rules"`) {
 		t.Error("the table does not have the 10 points in the column of the stage alone")
 	}
@@ -70,7 +71,7 @@ func TestTheTableKeepsThePointsOfAllRulesInTheirStage(t *testing.T) {
 func TestTheChartLeavesOutAStudentWithoutASubmission(t *testing.T) {
 	absent := lastStage(1)
 	absent.PointsSet = true
-	page := indexText(t, attention.Index{Summaries: []attention.Summary{lastStage(1, "a"), absent}})
+	page := indexText(t, attention.Index{Summaries: []summary.Summary{lastStage(1, "a"), absent}})
 	const bar = `<rect class="h3" x="0" width="1000" height="10"><title>all: 1</title>`
 	if !strings.Contains(page, bar) || !strings.Contains(page, "<title>none: 0</title>") {
 		t.Error("the one submission, which has all points, does not fill the bar of its stage")

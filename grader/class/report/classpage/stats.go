@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/internal/webpage"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
@@ -36,14 +36,14 @@ func (g groupsByKey) add(key, id, title string, submission int, certain bool) {
 	}
 }
 
-func verdictText(s attention.Summary) string {
+func verdictText(s summary.Summary) string {
 	if s.IsAbsent() {
 		return wording.NoSubmission
 	}
 	return wording.VerdictText(s.Verdict)
 }
 
-func byVerdict(class []attention.Summary) []group {
+func byVerdict(class []summary.Summary) []group {
 	groups := groupsByKey{}
 	for i, submission := range class {
 		groups.add(verdictText(submission), string(submission.Verdict), verdictText(submission), i, true)
@@ -53,7 +53,7 @@ func byVerdict(class []attention.Summary) []group {
 
 // byTopic groups the submissions by the topics of their faults, and for each topic by the faults themselves. A
 // submission can be in several groups, but counts once in each.
-func byTopic(class []attention.Summary, topicOf func(id, stage string) string) (topics []group, faults map[string]groupsByKey) {
+func byTopic(class []summary.Summary, topicOf func(id, stage string) string) (topics []group, faults map[string]groupsByKey) {
 	groups, faults := groupsByKey{}, map[string]groupsByKey{}
 	for i, submission := range class {
 		for _, fault := range faultsOf(submission) {
@@ -71,7 +71,7 @@ func byTopic(class []attention.Summary, topicOf func(id, stage string) string) (
 }
 
 // topicTitle returns the heading under which the page lists a fault. For topicOf, see [attention.Index.Topic].
-func topicTitle(fault attention.ClaimedMistake, topicOf func(id, stage string) string) string {
+func topicTitle(fault summary.ClaimedMistake, topicOf func(id, stage string) string) string {
 	if topicOf == nil {
 		return "All faults"
 	}
@@ -79,7 +79,7 @@ func topicTitle(fault attention.ClaimedMistake, topicOf func(id, stage string) s
 }
 
 // byUnfinishedStage groups the unfinished programs by the first stage that each lacks.
-func byUnfinishedStage(class []attention.Summary) []group {
+func byUnfinishedStage(class []summary.Summary) []group {
 	groups := groupsByKey{}
 	for i, submission := range class {
 		if title := submission.Unfinished.Title; title != "" {
@@ -91,7 +91,7 @@ func byUnfinishedStage(class []attention.Summary) []group {
 
 // unexplainedClusters returns the groups of two or more submissions that print the same wrong output and
 // whose failures the diagnosis could not explain.
-func unexplainedClusters(class []attention.Summary) []group {
+func unexplainedClusters(class []summary.Summary) []group {
 	groups := groupsByKey{}
 	for i, submission := range class {
 		if submission.Verdict != result.Accepted && submission.Fingerprint != "" && !isExplained(submission) {
@@ -143,8 +143,8 @@ func levelOf(score, maxScore result.Points) int {
 }
 
 // stagesOf returns the stages of a class in order of first appearance. Their AllRulesMax is the highest in the class.
-func stagesOf(class []attention.Summary) []attention.StageScore {
-	var all []attention.StageScore
+func stagesOf(class []summary.Summary) []summary.StageScore {
+	var all []summary.StageScore
 	for _, submission := range class {
 		for _, stage := range submission.Stages {
 			if i := indexOfStage(all, stage.ID); i >= 0 {
@@ -157,13 +157,13 @@ func stagesOf(class []attention.Summary) []attention.StageScore {
 	return all
 }
 
-func indexOfStage(stages []attention.StageScore, id string) int {
-	return slices.IndexFunc(stages, func(stage attention.StageScore) bool { return stage.ID == id })
+func indexOfStage(stages []summary.StageScore, id string) int {
+	return slices.IndexFunc(stages, func(stage summary.StageScore) bool { return stage.ID == id })
 }
 
 // stageDistributions judges each stage by its own cases. The cases in which all rules meet come last, in a row of
 // their own. A row that no submission has cases for is left out.
-func stageDistributions(class []attention.Summary, stages []attention.StageScore) []stageDistribution {
+func stageDistributions(class []summary.Summary, stages []summary.StageScore) []stageDistribution {
 	var all, apart []stageDistribution
 	for _, stage := range stages {
 		own := stageDistribution{ID: stage.ID, Title: stage.Title}
@@ -198,7 +198,7 @@ const (
 )
 
 // scoreBins counts the submissions in each bin of the histogram of total scores.
-func scoreBins(class []attention.Summary) [numBins]int {
+func scoreBins(class []summary.Summary) [numBins]int {
 	var bins [numBins]int
 	for _, submission := range class {
 		// The score is capped, because the instructor may have set one above the maximum.
@@ -210,13 +210,13 @@ func scoreBins(class []attention.Summary) [numBins]int {
 // isExplained reports whether the diagnosis accounts for a submission's failures, either with a behavior (a
 // fault that it can describe but not name) or with a mistake that it calls "certain". A known score without
 // a fault of output counts too.
-func isExplained(s attention.Summary) bool {
+func isExplained(s summary.Summary) bool {
 	return len(s.Behavior) > 0 || s.IfFixed != "" ||
-		slices.ContainsFunc(s.Mistakes, func(m attention.ClaimedMistake) bool { return m.Certain })
+		slices.ContainsFunc(s.Mistakes, func(m summary.ClaimedMistake) bool { return m.Certain })
 }
 
-// faultsOf also serves a summary that does not come from [attention.Summarize].
-func faultsOf(s attention.Summary) []attention.ClaimedMistake {
+// faultsOf also serves a summary that does not come from [summary.Of].
+func faultsOf(s summary.Summary) []summary.ClaimedMistake {
 	if s.Faults == nil {
 		return s.Mistakes
 	}

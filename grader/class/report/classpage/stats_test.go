@@ -5,24 +5,24 @@ import (
 	"slices"
 	"testing"
 
-	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/internal/copies"
 	"isrgrade/grader/result"
 )
 
 // wrongSummary returns the summary of a wrong submission with the given fingerprint.
-func wrongSummary(fingerprint string, mistakes ...attention.ClaimedMistake) attention.Summary {
-	return attention.Summary{Verdict: result.WrongAnswer, Fingerprint: fingerprint, Mistakes: mistakes, MaxScore: 10000}
+func wrongSummary(fingerprint string, mistakes ...summary.ClaimedMistake) summary.Summary {
+	return summary.Summary{Verdict: result.WrongAnswer, Fingerprint: fingerprint, Mistakes: mistakes, MaxScore: 10000}
 }
 
 func TestClassClustersOnlyUnexplainedFailures(t *testing.T) {
-	certain, likely := attention.ClaimedMistake{ID: "m", Certain: true}, attention.ClaimedMistake{ID: "m"}
-	accepted := attention.Summary{Verdict: result.Accepted, Fingerprint: "ok"}
-	broken := attention.Summary{Verdict: result.CompileFailed}
+	certain, likely := summary.ClaimedMistake{ID: "m", Certain: true}, summary.ClaimedMistake{ID: "m"}
+	accepted := summary.Summary{Verdict: result.Accepted, Fingerprint: "ok"}
+	broken := summary.Summary{Verdict: result.CompileFailed}
 	described, misprinted := wrongSummary("e"), wrongSummary("f")
 	described.Behavior = make([]result.Behavior, 1)
 	misprinted.IfFixed = "100 without the prompt"
-	clusters := unexplainedClusters([]attention.Summary{
+	clusters := unexplainedClusters([]summary.Summary{
 		wrongSummary("a"), wrongSummary("b"), wrongSummary("a", likely), wrongSummary("c", certain), wrongSummary("c", certain),
 		accepted, accepted, broken, broken, wrongSummary("d"), wrongSummary("d"), wrongSummary("d"),
 		described, described, misprinted, misprinted,
@@ -36,10 +36,10 @@ func TestClassClustersOnlyUnexplainedFailures(t *testing.T) {
 }
 
 func TestClassSortsMistakesByFrequency(t *testing.T) {
-	rare := attention.ClaimedMistake{ID: "rare", Certain: true}
-	common := attention.ClaimedMistake{ID: "common", Certain: true}
-	maybe := attention.ClaimedMistake{ID: "common"}
-	class := []attention.Summary{wrongSummary("", rare, common), wrongSummary("", maybe), wrongSummary("")}
+	rare := summary.ClaimedMistake{ID: "rare", Certain: true}
+	common := summary.ClaimedMistake{ID: "common", Certain: true}
+	maybe := summary.ClaimedMistake{ID: "common"}
+	class := []summary.Summary{wrongSummary("", rare, common), wrongSummary("", maybe), wrongSummary("")}
 	topics, faults := byTopic(class, func(_, _ string) string { return "Join" })
 	if len(topics) != 1 || topics[0].total() != 2 {
 		t.Errorf("two students have a fault of the topic, but got %+v", topics)
@@ -65,7 +65,7 @@ func TestClassLevelsOfPoints(t *testing.T) {
 }
 
 func TestClassBinsCountEveryoneOnce(t *testing.T) {
-	class := []attention.Summary{
+	class := []summary.Summary{
 		{Score: 0, MaxScore: 10000}, {Score: 999, MaxScore: 10000}, {Score: 1000, MaxScore: 10000},
 		{Score: 9999, MaxScore: 10000}, {Score: 10000, MaxScore: 10000}, {},
 	}
@@ -75,26 +75,26 @@ func TestClassBinsCountEveryoneOnce(t *testing.T) {
 }
 
 func TestClassOutliersAreJudgedByTheirLanguage(t *testing.T) {
-	var class []attention.Summary
+	var class []summary.Summary
 	for _, ms := range []int64{10, 11, 12, 13, 14, 900} {
-		class = append(class, attention.Summary{Language: "C", CPUMS: ms, PeakRSSKB: 1})
+		class = append(class, summary.Summary{Language: "C", CPUMS: ms, PeakRSSKB: 1})
 	}
 	for _, ms := range []int64{800, 900, 1000, 900, 800} {
-		class = append(class, attention.Summary{Language: "Java", CPUMS: ms, PeakRSSKB: 1})
+		class = append(class, summary.Summary{Language: "Java", CPUMS: ms, PeakRSSKB: 1})
 	}
 	// Alone in its language, this one has nothing to compare with.
-	class = append(class, attention.Summary{Language: "Rust", CPUMS: 1e6, PeakRSSKB: 1})
-	class = append(class, attention.Summary{Language: "C"}) // did not run
-	got := outliers(class, func(s attention.Summary) int64 { return s.CPUMS })
+	class = append(class, summary.Summary{Language: "Rust", CPUMS: 1e6, PeakRSSKB: 1})
+	class = append(class, summary.Summary{Language: "C"}) // did not run
+	got := outliers(class, func(s summary.Summary) int64 { return s.CPUMS })
 	if len(got) != 1 || got[0].Index != 5 || got[0].Median != 13 {
 		t.Errorf("only the C program of 900 ms is far from the median 12.5, rounded up; got %+v", got)
 	}
 }
 
 func TestUniformClassHasNoOutliers(t *testing.T) {
-	class := slices.Repeat([]attention.Summary{{Language: "C", CPUMS: 10, PeakRSSKB: 1}}, 9)
-	class = append(class, attention.Summary{Language: "C", CPUMS: 20, PeakRSSKB: 1})
-	if got := outliers(class, func(s attention.Summary) int64 { return s.CPUMS }); len(got) != 0 {
+	class := slices.Repeat([]summary.Summary{{Language: "C", CPUMS: 10, PeakRSSKB: 1}}, 9)
+	class = append(class, summary.Summary{Language: "C", CPUMS: 20, PeakRSSKB: 1})
+	if got := outliers(class, func(s summary.Summary) int64 { return s.CPUMS }); len(got) != 0 {
 		t.Errorf("twice the median is not far more; got %+v", got)
 	}
 }
@@ -111,7 +111,7 @@ func TestMedianIsTheMiddleOrTheMeanOfTwo(t *testing.T) {
 }
 
 func TestClassFindsDuplicates(t *testing.T) {
-	got := findDuplicates([]attention.Summary{
+	got := findDuplicates([]summary.Summary{
 		{SHA256: "a", SourceSHA256: "s"}, {SHA256: "b", SourceSHA256: "s"}, {SHA256: "c", SourceSHA256: "u"}, {SHA256: "c", SourceSHA256: "u"},
 		{SHA256: "a", SourceSHA256: "s"}, {}, {}, {SHA256: "d", SourceSHA256: "v"}, {SHA256: "e"}, {SHA256: "f"},
 	})

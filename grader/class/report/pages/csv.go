@@ -10,6 +10,7 @@ import (
 
 	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/internal/findings"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
@@ -86,7 +87,7 @@ func csvRow(stages []string, a assessment.Assessment) ([]string, error) {
 		[]string{
 			csvText(strings.Join(mistakes, ";")), strconv.Itoa(result.HiddenCases), csvText(result.Confinement),
 			strconv.FormatInt(used.CPUMS, 10), strconv.FormatInt(used.WallMS, 10), strconv.FormatInt(used.PeakRSSKB, 10),
-			csvText(result.SHA256), csvText(attention.Note(a)), csvText(a.Late.String()),
+			csvText(result.SHA256), csvText(summary.Note(a)), csvText(a.Late.String()),
 			csvText(strings.Join(a.Members, ";")),
 			// The column "behavior" lists the rules that the program gets wrong in a way that has no name in the catalogue.
 			csvText(strings.Join(behaviors, ";")),

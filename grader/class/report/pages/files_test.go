@@ -10,7 +10,7 @@ import (
 
 	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/record/students"
-	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/class/store/folder"
 	"isrgrade/grader/class/store/manifest"
 )
@@ -78,7 +78,7 @@ func TestTheFeedbackOmitsWhoIsNotGradedOrHasNoIDOfThePlatform(t *testing.T) {
 func TestOnlyOurPagesOfStudentsWhoAreGoneAreRemoved(t *testing.T) {
 	const ours = `<meta http-equiv="Content-Security-Policy" content="default-src &#39;none&#39;">`
 	out := folderWith(t, map[string]string{"ada.html": ours, "ben.html": ours, "ben.html.sent": ours, "notes.html": ""})
-	if err := removeOldPages(out, map[string]string{"ada": "ada.html"}, []attention.Summary{{ID: "ada"}}); err != nil {
+	if err := removeOldPages(out, map[string]string{"ada": "ada.html"}, []summary.Summary{{ID: "ada"}}); err != nil {
 		t.Fatal(err)
 	}
 	for name, want := range map[string]bool{

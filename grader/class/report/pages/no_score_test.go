@@ -6,6 +6,7 @@ import (
 
 	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/result"
 )
 
@@ -29,7 +30,7 @@ func TestAFailureOfTheGraderIsNoZero(t *testing.T) {
 		{"the grader fails on one case", graded(result.JudgeError, 8000), []string{"", "", ""}},
 		{"points are set after a failure", decided, []string{"90", "", ""}},
 	} {
-		class.Summaries = append(class.Summaries, attention.Summarize(test.graded))
+		class.Summaries = append(class.Summaries, summary.Of(test.graded))
 		row, err := csvRow([]string{"1-log"}, test.graded)
 		if err != nil {
 			t.Fatal(err)

@@ -7,6 +7,7 @@ import (
 
 	"isrgrade/grader/class/report/attention"
 	"isrgrade/grader/class/report/classpage"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/result"
 )
 
@@ -19,7 +20,7 @@ type Summary struct {
 	Median         result.Points // the lower middle value if Count is even
 	WithoutScore   int           `json:",omitempty"` // how many of Count are in neither, because the grader failed
 	Mistakes       []MistakeCount
-	Unfinished     map[string]int `json:",omitempty"` // counts by the title of [attention.Summary.Unfinished]
+	Unfinished     map[string]int `json:",omitempty"` // counts by the title of [summary.Summary.Unfinished]
 	Hidden         int            // the number of hidden cases
 	UnscoredHidden int            `json:",omitempty"` // those of them that are worth no points
 	// Dialect is the input and output format in which the class was graded. OtherDialect lists the ids
@@ -92,7 +93,7 @@ func meanAndMedian(scores []result.Points) (mean, median result.Points) {
 }
 
 // countMistakes returns the mistakes, the most frequent first.
-func countMistakes(all []attention.Summary) []MistakeCount {
+func countMistakes(all []summary.Summary) []MistakeCount {
 	byID := map[string]*MistakeCount{} // by the id of a mistake, or else by the title
 	for _, student := range all {
 		for _, fault := range student.Faults {
@@ -118,7 +119,7 @@ func countMistakes(all []attention.Summary) []MistakeCount {
 }
 
 // countUnfinished returns the value of [Summary.Unfinished]. It is nil if empty, as it is after being stored.
-func countUnfinished(all []attention.Summary) map[string]int {
+func countUnfinished(all []summary.Summary) map[string]int {
 	counts := map[string]int{}
 	for _, student := range all {
 		if title := student.Unfinished.Title; title != "" {

@@ -14,6 +14,7 @@ import (
 	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/report/attention"
 	"isrgrade/grader/class/report/classpage"
+	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/class/store/folder"
 	"isrgrade/grader/class/store/journal"
 	"isrgrade/grader/class/store/manifest"
@@ -150,7 +151,7 @@ func (w writer) writeClassPage(index attention.Index) error {
 			index.Topic = track.TopicOf
 		}
 	}
-	index.Page = func(summary attention.Summary) string { return path.Join(folder.PageFolder, w.names[summary.ID]) }
+	index.Page = func(summary summary.Summary) string { return path.Join(folder.PageFolder, w.names[summary.ID]) }
 	return replaceFile(w.Out, folder.IndexFile, func(file io.Writer) error { return classpage.Write(file, index) })
 }
 
@@ -192,13 +193,13 @@ type writer struct {
 }
 
 // writePages writes the pages whose inputs have changed, and returns the summaries of all results.
-func (w writer) writePages(results resultSeq) ([]attention.Summary, error) {
-	var summaries []attention.Summary
+func (w writer) writePages(results resultSeq) ([]summary.Summary, error) {
+	var summaries []summary.Summary
 	for r, err := range results {
 		if err != nil {
 			return nil, err
 		}
-		summaries = append(summaries, attention.Summarize(r))
+		summaries = append(summaries, summary.Of(r))
 		if err := w.writePage(r); err != nil {
 			return nil, err
 		}
@@ -253,7 +254,7 @@ func IsPage(text []byte) bool {
 }
 
 // removeOldPages removes the pages of submissions that have no current result.
-func removeOldPages(folder string, pages map[string]string, summaries []attention.Summary) error {
+func removeOldPages(folder string, pages map[string]string, summaries []summary.Summary) error {
 	keep := map[string]bool{}
 	for _, summary := range summaries {
 		keep[pages[summary.ID]] = true

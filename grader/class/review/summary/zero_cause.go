@@ -1,4 +1,4 @@
-package attention
+package summary
 
 import (
 	"cmp"

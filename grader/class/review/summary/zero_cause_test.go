@@ -1,4 +1,4 @@
-package attention
+package summary
 
 import (
 	"strings"
@@ -32,6 +32,33 @@ func TestAFailedCaseIsQuotedOnlyIfAValueOnAKnownLineIsWrong(t *testing.T) {
 	} {
 		if got := caseCause(test.c); strings.HasPrefix(got, "line ") != test.want {
 			t.Errorf("%s: got %q", test.name, got)
+		}
+	}
+}
+
+func TestWhichCrashesCountTowardMostCases(t *testing.T) {
+	for _, test := range []struct {
+		cases                           string
+		hasPenalty, passesIfFixed, want bool
+	}{
+		{"CCP", false, false, true},
+		{"FFP", false, false, false},
+		{"CCP", false, true, true},
+		{"CCP", true, false, true},
+		{"CCP", true, true, false},
+		{"P CC", false, false, true},
+		{"P CC", true, false, false},
+	} {
+		var r result.Result
+		r.Score, r.Cases = 1000, casesOf(test.cases, false)
+		if test.hasPenalty {
+			r.OutputPenalty = new(result.Points(1000))
+		}
+		for i := range r.Cases {
+			r.Cases[i].PassesIfFixed = test.passesIfFixed
+		}
+		if got := frequentEnding(r, result.RunTimeError, "crashes"); (got != "") != test.want {
+			t.Errorf("%+v: got %q", test, got)
 		}
 	}
 }

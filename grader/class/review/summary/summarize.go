@@ -1,4 +1,4 @@
-package attention
+package summary
 
 import (
 	"cmp"
@@ -11,8 +11,8 @@ import (
 	"isrgrade/grader/result"
 )
 
-// Summarize reduces an assessment to its scores, its named mistakes and other key facts, without the single cases.
-func Summarize(a assessment.Assessment) Summary {
+// Of reduces an assessment to its scores, its named mistakes and other key facts, without the single cases.
+func Of(a assessment.Assessment) Summary {
 	r := a.Result
 	shown := findings.Of(r, false /* detailed */).Findings
 	used := wording.UsageOf(r.Cases)
@@ -32,7 +32,7 @@ func Summarize(a assessment.Assessment) Summary {
 	if a.FinalScore != nil {
 		summary.GradedScore = new(r.Score)
 	}
-	summary.IsDecided = a.Reviewed || a.PointsSet && !slices.ContainsFunc(a.Doubts, isAboutDecision)
+	summary.IsDecided = a.Reviewed || a.PointsSet && !slices.ContainsFunc(a.Doubts, assessment.IsAboutDecision)
 	summary.FailedVariations = FailedVariations(r)
 	summary.UnscoredHidden = wording.UnscoredHidden(r)
 	summary.Faults = tagsOf(r, shown)
@@ -63,10 +63,10 @@ func Summarize(a assessment.Assessment) Summary {
 	return summary
 }
 
-// SummarizeAll applies [Summarize] to each assessment.
-func SummarizeAll(all []assessment.Assessment) (summaries []Summary) {
+// OfAll applies [Of] to each assessment.
+func OfAll(all []assessment.Assessment) (summaries []Summary) {
 	for _, a := range all {
-		summaries = append(summaries, Summarize(a))
+		summaries = append(summaries, Of(a))
 	}
 	return summaries
 }
