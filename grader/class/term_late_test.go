@@ -11,6 +11,7 @@ import (
 	"isrgrade/grader/class/platform/gradeplan"
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/late"
+	"isrgrade/grader/class/report/attention"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/fakemoodle"
 	"isrgrade/internal/testing/tier"
@@ -85,7 +86,7 @@ func (m *lateTerm) sendAndCheck() {
 		score, mustBeHeld, mayBeHeld := m.want(s)
 		isHeld := verified.Plan.Items[at].Hold != nil
 		if isHeld != mustBeHeld && !mayBeHeld {
-			m.t.Fatalf("%+v: the hold is %q", *s, verified.Plan.Items[at].Hold.Reason())
+			m.t.Fatalf("%+v: the hold is %q", *s, attention.Explain(verified.Plan.Items[at].Hold).Reason())
 		}
 		if !isHeld {
 			s.grade = score.String()

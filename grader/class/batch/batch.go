@@ -153,7 +153,8 @@ func (b *batch) manifest() manifest.Manifest {
 		OtherEdition:  b.plan.Stated.OtherEdition,
 		PublicDigests: s.Scope.Grading.PublicDigests,
 
-		Programs: b.gradedPrograms(),
+		Programs:          b.gradedPrograms(),
+		UnreadLateColumns: s.Scope.Students.Listed().UnreadLateColumns(),
 	}
 }
 

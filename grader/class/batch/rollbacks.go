@@ -3,19 +3,19 @@ package batch
 import (
 	"isrgrade/grader/class/collect"
 	"isrgrade/grader/class/record/students"
-	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/review/hold"
 	"isrgrade/grader/class/session"
 	"isrgrade/grader/class/store/manifest"
 )
 
 // lastChoices has what a batch needs to notice that a submission which the instructor had chosen is gone.
 type lastChoices struct {
-	chosen  map[string]string  // the [attention.Displaced] of the last run
+	chosen  map[string]string  // the [hold.Displaced] of the last run
 	present students.Directory // the class of this run
 }
 
 func lastChoicesOf(s *session.Session) lastChoices {
-	return lastChoices{attention.Displaced(s.Previous, s.Store), students.NewDirectory(collect.ToStored(s.Class))}
+	return lastChoices{hold.Displaced(s.Previous, s.Store), students.NewDirectory(collect.ToStored(s.Class))}
 }
 
 // recordRollback adds a submission to b.rollbacks if it has gone back to files that newer ones had replaced, which

@@ -67,7 +67,12 @@ func (r *Roster) Join(submissions []Submission) *students.RosterGaps {
 	gaps := r.List.Join(joined)
 	for i, student := range joined {
 		e := &submissions[i]
-		e.Name, e.Members, e.Aliases, e.Keys, e.Late = student.Name, student.Members, student.Aliases, student.Keys, student.Late
+		e.Name = student.Name
+		e.Members = student.Members
+		e.Aliases = student.Aliases
+		e.Keys = student.Keys
+		e.RosterIDs = student.RosterIDs
+		e.Late = student.Late
 	}
 	return gaps
 }

@@ -6,6 +6,7 @@ import (
 
 	"isrgrade/grader/class/collect"
 	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/session"
 	"isrgrade/grader/class/store/manifest"
@@ -29,7 +30,7 @@ func (s decider) checkEarlierDecision(request Request, student students.Student)
 	who := student.Person().Label()
 	_, hasCommand := s.Store.Commands[student.ID]
 	switch {
-	case request.onlyUndoes() && !hasCommand:
+	case request.onlyUndoes() && !hasCommand && student.Late.Source != late.WholeClass:
 		return session.RequestError("without an ID, isrgrade decide lists the decisions",
 			"%s has no decision to undo", who)
 	case request.onlyChangesNote() && !hasCommand:
@@ -63,7 +64,8 @@ func (s decider) checkGradeChange(wanted decision.Adjustment, student students.S
 	case wanted.Deduct != nil && wanted.Program == "" && !s.Store.Shown[student.ID].HasScore():
 		return session.RequestError("give --points instead", "%s has no score to deduct from", who)
 	case wanted.Late != nil && !hasSubmission(student, m):
-		return session.RequestError("give --points instead", "%s has no submission", who)
+		const remedy = "repeat this once batch has graded the work, or grant an extension on the platform"
+		return session.RequestError(remedy, "%s has no submission, and --late is about one version", who)
 	}
 	return nil
 }

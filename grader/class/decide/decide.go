@@ -95,6 +95,9 @@ func Record(out string, request Request, tracks report.Tracks) ([]Effect, sessio
 		if err != nil {
 			return m, err
 		}
+		if request.onlyUndoes() {
+			s.undoOnTime(found)
+		}
 		effects, m, err = s.addCommands(request, found, m, u)
 		return m, err
 	})

@@ -12,9 +12,11 @@ import (
 	"isrgrade/grader/class/collect"
 	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/report/attention"
 	"isrgrade/grader/class/report/pages"
+	"isrgrade/grader/class/review/hold"
 	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/class/session"
 	"isrgrade/grader/class/store/folder"
@@ -34,7 +36,7 @@ type Grades struct {
 	EditedCSV string
 	// Gone are the submissions that an earlier run graded and that are no longer in the class's folder.
 	Gone    []students.Person
-	Notices attention.Notices
+	Notices hold.Notices
 
 	out    string // the output folder; "" if the results file was copied elsewhere
 	Run    manifest.Manifest
@@ -51,7 +53,7 @@ type Grades struct {
 // Index returns the summaries of the results and the notices about the class, in the form that
 // [attention.NeedsAttention] takes.
 func (b Grades) Index() attention.Index {
-	roster := cmp.Or(attention.IndexOf(b.Run, b.Store, nil).Roster, b.Roster)
+	roster := cmp.Or(hold.ClassOf(b.Run, b.Store).Roster, b.Roster)
 	index := attention.Index{Roster: roster, OtherCases: b.OtherCases, Notices: b.Notices}
 	index.Summaries = summary.OfAll(b.Results)
 	return index
@@ -90,7 +92,11 @@ func (b Grades) History(name string) (students.Person, []string, error) {
 	}
 	student := found.Person()
 	student.Note = b.Store.Describe(student.ID, b.Run.Total)
-	return student, b.Store.DescribeHistory(student.ID, b.Run.Total), nil
+	lines := b.Store.DescribeHistory(student.ID, b.Run.Total)
+	if found.Late.Source == late.WholeClass {
+		lines = append(lines, "the present version is on time by decide --late 0, which named no student")
+	}
+	return student, lines, nil
 }
 
 // find looks up a student by id, name or email address, in the same way as decide.Record.
@@ -157,7 +163,6 @@ func Read(path string) (Grades, error) {
 	book.Store = state.Store
 	book.roster, _ = out.Roster() // It is for batch to report a damaged copy.
 	book.Notices = attention.IndexOf(book.Run, book.Store, nil).Notices
-	book.Notices.Decisions = run.Decisions(book.Store)
 	return book, stateErr
 }
 

@@ -5,8 +5,8 @@ import (
 
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/record/uploaded"
-	"isrgrade/grader/class/report/attention"
 	"isrgrade/grader/class/report/pages"
+	"isrgrade/grader/class/review/hold"
 	"isrgrade/grader/class/store/manifest"
 )
 
@@ -17,7 +17,7 @@ func (s *Session) writeFeedback(m manifest.Manifest) (omitted []students.Person,
 	}
 	class := s.ForReports(m)
 	class.Participants = participantNumbers(s.Store.Rows, m.Submissions)
-	class.Displaced = attention.Displaced(m, s.Store)
+	class.Displaced = hold.Displaced(m, s.Store)
 	return pages.WriteFeedback(class, s.Scope.Feedback, s.IsGraded)
 }
 

@@ -1,6 +1,7 @@
 package session
 
 import (
+	"cmp"
 	"fmt"
 	"path"
 	"reflect"
@@ -17,28 +18,74 @@ import (
 
 // A final score follows the lateness and the late rule of each run, although neither changes a stored result.
 
-// MatchLateness gives each submission the lateness of its graded version. Unchanged work stays as late as it was, if
-// this run's download and roster do not tell. If they show that the same files were handed in again, those count as the
-// newer version, whose score is held until the instructor confirms that the download was new.
+// MatchLateness gives each submission the lateness of its graded version. An upload stays as late as it was, if this
+// run's download and roster tell less. If they show that the same files were handed in again, those count as the newer
+// version, whose score is held until the instructor confirms that the download was new.
 func (u *Update) MatchLateness() {
 	s := u.Session
-	for _, submissions := range [][]collect.Submission{s.Class, s.Submissions} {
-		for i, submission := range submissions {
-			last := s.Store.Shown[submission.ID]
-			row := s.Store.Rows.MostChanged(submission.ID)
-			if submission.Late.IsKnown {
-				submissions[i].Late.Changes = row.Submission.Changes
-			}
-			hasNewer := row.Submission.IsNewer
-			isSame := last.Files == s.Keys[submission.ID].Content
-			switch {
-			case isSame && (!submission.Late.IsStated() || s.keepsEarlierVersion(row, last.Late)):
-				submissions[i].Late = last.Late
-			case !isSame && last.Files != "" && u.hasSameWorksheet && !hasNewer && s.Scope.Late != nil:
-				submissions[i].Late = late.Lateness{} // The worksheet is about the files that these have replaced.
-			}
+	cells := s.Scope.Students.Listed().OwnLateCells()
+	for _, absent := range s.Scope.Students.MissingSubmissions(s.Scope.Roster) {
+		if text, found := cells[cmp.Or(absent.Keys...)]; found {
+			s.Store.ReadCell(absent.Keys[0], decision.Cell{Text: text, Since: s.Stamp.Time})
 		}
 	}
+	previous := students.NewDirectory(s.Previous.Submissions)
+	all := map[string]late.Lateness{}
+	for _, submission := range s.Submissions {
+		before, _ := previous.Find(submission.ID)
+		submission.Late = s.withOwnCells(submission, cells)
+		all[submission.ID] = u.latenessOf(submission, before)
+	}
+	s.SetLateness(all)
+}
+
+// withOwnCells returns the lateness of a submission with what the instructor's own roster says about its authors.
+func (s *Session) withOwnCells(submission collect.Submission, cells map[string]string) late.Lateness {
+	var present, earlier late.Lateness
+	for _, row := range submission.RosterIDs {
+		text, found := cells[row]
+		cell := decision.Cell{
+			Text: text, Files: s.Keys[submission.ID].Content, Upload: submission.UploadName(), Since: s.Stamp.Time,
+		}
+		switch {
+		case !found:
+		case s.Store.ReadCell(row, cell):
+			present = present.With(submission.Late.WithCell(text))
+		default:
+			earlier = earlier.With(submission.Late.WithEarlierCell(text))
+		}
+	}
+	return cmp.Or(present, earlier, submission.Late)
+}
+
+// latenessOf completes the lateness of a submission with that of the last run, in which it was before.
+func (u *Update) latenessOf(submission collect.Submission, before students.Student) late.Lateness {
+	s, now := u.Session, submission.Late
+	last, row := s.Store.Shown[submission.ID], s.Store.Rows.MostChanged(submission.ID)
+	if now.IsKnown {
+		now.Changes = row.Submission.Changes
+	}
+	isSame := last.Files == s.Keys[submission.ID].Content
+	switch {
+	case isSame && s.keepsEarlierVersion(row, last.Late):
+		return last.Late
+	case isSame && before.UploadName() == submission.UploadName():
+		return now.OrEarlier(last.Late)
+	case !isSame && last.Files != "" && u.hasSameWorksheet && !row.Submission.IsNewer && s.Scope.Late != nil:
+		return late.Lateness{} // The worksheet is about the files that these have replaced.
+	}
+	return now
+}
+
+// SetLateness replaces the lateness of some submissions, which is given by id.
+func (s *Session) SetLateness(all map[string]late.Lateness) {
+	class := slices.Clone(s.Class)
+	for i, submission := range class {
+		if l, found := all[submission.ID]; found {
+			class[i].Late = l
+		}
+	}
+	s.SetClass(class)
 }
 
 // keepsEarlierVersion reports whether a row shows a newer version than the one with the lateness last, which does not

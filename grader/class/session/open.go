@@ -24,7 +24,7 @@ func StartUpdate(w *folder.Writer, plan Scope, tellGone func(labels []string)) (
 	if plan, err = plan.withUnselected(state.Run, state.Store, w.Journal); err != nil {
 		return nil, err
 	}
-	s := New(plan, w.Journal, state.Run, state.Store)
+	s := New(plan, w.Journal, state.Run, withStoredCells(state.Store, plan.Out))
 	s.Writer = w
 	u := &Update{
 		Session: s, EarlierScores: map[string]manifest.EarlierScore{}, LastRunInterrupted: w.Has(folder.Unfinished),

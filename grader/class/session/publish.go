@@ -13,6 +13,7 @@ import (
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/report/attention"
 	"isrgrade/grader/class/report/pages"
+	"isrgrade/grader/class/review/hold"
 	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/class/store/folder"
 	"isrgrade/grader/class/store/journal"
@@ -83,21 +84,26 @@ func (s *Session) publish(m manifest.Manifest) (Report, error) {
 // rewriteReports writes the reports, and then stores what they show of each student, since the instructor's next decision will
 // refer to that. The argument last describes the existing reports, so that unchanged pages can be skipped; the result
 // describes the new ones.
-func (s *Session) rewriteReports(m manifest.Manifest, last pages.ReportRecord) (_ pages.ReportRecord, err error) {
-	if s.Store, err = s.FactsAfter(m, s.Submissions); err != nil {
+func (s *Session) rewriteReports(m manifest.Manifest, last pages.ReportRecord) (pages.ReportRecord, error) {
+	shown, summaries, err := s.currentFacts(m, s.Submissions)
+	if err != nil {
 		return pages.ReportRecord{}, err
 	}
+	s.Store = s.storeWith(m, shown)
 	// Clear the stored record of the reports first. If the process were killed while writing pages, the old record would no
 	// longer describe them, and the next run could wrongly skip a page.
 	if err := s.Writer.WriteReports(pages.ReportRecord{}); err != nil {
 		return pages.ReportRecord{}, err
 	}
-	record, err := pages.Write(s.ForReports(m), last)
+	class := s.ForReports(m)
+	record, err := pages.Write(class, last)
 	if err != nil {
 		// A spreadsheet that has results.csv open can cause this error, and may yet save an edit.
 		_ = s.Writer.WriteReports(pages.ReportRecord{CSV: pages.CSVDigest(s.Scope.Out)}) // The first error says more.
 		return pages.ReportRecord{}, err
 	}
+	class.Index.Summaries = summaries
+	s.Store.Standings = class.Index.StandingsAfter(record.Held, s.Stamp.Time)
 	if err := s.Writer.WriteDecisions(s.Store); err != nil {
 		return pages.ReportRecord{}, err
 	}
@@ -110,8 +116,7 @@ func (s *Session) ForReports(m manifest.Manifest) pages.Input {
 	class := pages.Input{
 		Out: s.Scope.Out, Run: m, Tracks: s.Scope.Tracks, Index: attention.IndexOf(m, s.Store, s.idsOnOtherCases()),
 	}
-	decisions, submissions := m.Decisions(s.Store), map[string]collect.Submission{}
-	class.Index.Notices.Decisions = decisions
+	decisions, submissions := class.Index.Notices.Decisions, map[string]collect.Submission{}
 	class.Held = pages.LastRecord(s.Folder).Held
 	for _, submission := range s.Submissions {
 		submissions[submission.ID] = submission
@@ -162,23 +167,34 @@ func digestOf(values ...any) string {
 	return journal.HexDigest(string(text))
 }
 
+// Observed returns all that is known about the students of the run m.
+func (s *Session) Observed(m manifest.Manifest) (class hold.Class, err error) {
+	class = hold.ClassOf(m, s.Store)
+	_, class.Summaries, err = s.currentFacts(m, s.Submissions)
+	return class, err
+}
+
 // FactsAfter returns the decision store as it will be once the reports of the run m are written, that is, with the
 // facts (files, score, warnings) that those reports show of each student. It computes these facts only for the given
 // submissions, so the result is valid only for them.
 func (s *Session) FactsAfter(m manifest.Manifest, submissions []collect.Submission) (decision.Store, error) {
-	shown, err := s.currentFacts(m, submissions)
+	shown, _, err := s.currentFacts(m, submissions)
+	return s.storeWith(m, shown), err
+}
+
+func (s *Session) storeWith(m manifest.Manifest, shown map[string]decision.Facts) decision.Store {
 	return s.Store.After(decision.Snapshot{
 		Stamp: s.Stamp, Programs: m.Programs, Facts: shown, Ungraded: m.Ungraded, Arrived: s.Arrived,
 		Rescored: s.rescored,
-	}), err
+	})
 }
 
 // currentFacts returns, by student id, what the reports of the run m show of the given submissions, and of the students who
 // have a decision but no submission. For a submission without a current result, only Facts.Entries is set, which identifies
-// the student's entries on the list "Needs your attention".
+// the student's entries on the list "Needs your attention". It also returns the summaries of the results.
 func (s *Session) currentFacts(
 	m manifest.Manifest, submissions []collect.Submission,
-) (map[string]decision.Facts, error) {
+) (map[string]decision.Facts, []summary.Summary, error) {
 	all := map[string]decision.Facts{}
 	index := attention.IndexOf(m, s.Store, s.idsOnOtherCases())
 	for _, submission := range submissions {
@@ -187,7 +203,7 @@ func (s *Session) currentFacts(
 		}
 		measured, err := s.MeasuredResult(submission)
 		if err != nil {
-			return nil, err
+			return nil, nil, err
 		}
 		decided := s.adjustmentOf(submission).Apply(measured, m.Terms())
 		index.Summaries = append(index.Summaries, summary.Of(decided))
@@ -198,7 +214,8 @@ func (s *Session) currentFacts(
 			all[submission.ID] = decision.Facts{
 				Files: s.Keys[submission.ID].Content, Score: ScoreText(measured.Result),
 				Members: memberNames(submission), Late: measured.Late, Draft: isDraft,
-				HasRule: m.Late != nil, Upload: uploadOf(submission),
+				Rule: m.Late.InPercent(m.Total), People: slices.Sorted(slices.Values(submission.MemberIDs())),
+				Upload: uploadOf(submission),
 			}
 		}
 	}
@@ -213,7 +230,7 @@ func (s *Session) currentFacts(
 		facts.Entries = keys
 		all[id] = facts
 	}
-	return all, nil
+	return all, index.Summaries, nil
 }
 
 // memberNames returns the names of a group's members, in an order that does not depend on the roster's.

@@ -135,7 +135,7 @@ func (u *Update) UpdateFilesDigest(submission collect.Submission, content, diges
 	if (last == nil || !last.SameContent || last.key.Content != old) && !u.differsOnlyInChoice(submission, old) {
 		return nil
 	}
-	s.Store.UpdateDigest(submission.ID, digest, s.Stamp)
+	s.Store.UpdateDigest(submission.Student, digest, s.Stamp)
 	return nil
 }
 

@@ -1,19 +1,14 @@
 package session
 
 import (
-	"bytes"
 	"cmp"
-	"os"
-	"path/filepath"
 	"slices"
 
 	"isrgrade/grader/class/collect"
-	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/store/folder"
 	"isrgrade/grader/class/store/journal"
-	"isrgrade/grader/class/store/manifest"
 )
 
 // This file has the rules of early releases that need the cases, the reports or the submitted files. Package folder
@@ -21,7 +16,7 @@ import (
 
 // Upgrader returns what package folder needs to open a folder of an early release for this plan.
 func (p Scope) Upgrader() folder.Upgrader {
-	upgrader := folder.Upgrader{Unreported: unreportedIDs, Missing: MissingStudents, Facts: reportedFacts}
+	upgrader := folder.Upgrader{Missing: MissingStudents, Facts: reportedFacts}
 	if suite := p.Grading.Suite; suite != nil {
 		upgrader.Cases = journal.Cases{
 			FirstRelease: suite.FirstReleaseDigest(),
@@ -42,22 +37,6 @@ func ReadDecisions(out string) (decision.Store, students.Directory, error) {
 	state, err := ReadState(out)
 	missing := LoadState(out).StoredRoster().MissingSubmissions(state.Run.Roster)
 	return state.Store, students.NewDirectory(state.Run.Known(state.Store, collect.ToStored(missing))), err
-}
-
-func unreportedIDs(out folder.Folder, run manifest.Manifest) (ids []string) {
-	// Without the file, nobody is known to be missing.
-	text, err := os.ReadFile(filepath.Join(string(out), folder.JSONFile))
-	if err != nil {
-		return nil
-	}
-	reported, _, err := assessment.ReadClass(bytes.NewReader(text))
-	for _, student := range run.Submissions {
-		isReported := slices.ContainsFunc(reported, func(a assessment.Assessment) bool { return a.ID == student.ID })
-		if err == nil && !isReported && run.Shard.Has(student.ID) {
-			ids = append(ids, student.ID)
-		}
-	}
-	return ids
 }
 
 func reportedFacts(out folder.Folder, state folder.State) (decision.Store, error) {
@@ -97,4 +76,31 @@ func (m *StoredState) RestoreNames(submissions []collect.Submission) *students.R
 		return person.Note == students.TextAlone
 	})
 	return &gaps
+}
+
+// withStoredCells returns the store of the output folder out with the cells of its stored roster, which releases up to
+// 3.1.0 did not keep apart. They are about the work of the last run.
+func withStoredCells(store decision.Store, out string) decision.Store {
+	if store.Cells != nil {
+		return store
+	}
+	store.Cells = map[string]decision.Cell{}
+	state := LoadState(out)
+	roster := state.StoredRoster()
+	cells := roster.Listed().OwnLateCells()
+	if cells == nil {
+		return store
+	}
+	for row, text := range cells {
+		store.Cells[row] = decision.Cell{Text: text}
+	}
+	last := slices.Clone(state.Previous.Submissions)
+	roster.Listed().Join(last)
+	for _, student := range last {
+		for _, row := range student.RosterIDs {
+			files := store.Shown[student.ID].Files
+			store.Cells[row] = decision.Cell{Text: cells[row], Files: files, Upload: student.UploadName()}
+		}
+	}
+	return store
 }

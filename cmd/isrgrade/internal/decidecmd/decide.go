@@ -37,7 +37,8 @@ func New(c *console.Console) *cli.Command {
 			"Each flag sets one part of the student's " +
 			"decision and keeps the others, but --points replaces a deduction. Without a flag, the command prints " +
 			"the student's history. Without an ID, it lists the open entries and all decisions. " +
-			"--accept without an ID accepts the resubmissions that batch or merge took for another assignment.\n\n" +
+			"--accept without an ID accepts the resubmissions that batch or merge took for another assignment. " +
+			"--late 0 without an ID says that all present work is on time, unless a source says that it may be late.\n\n" +
 			"Example: isrgrade decide graded ada --accept\n" +
 			"         isrgrade decide graded ada --deduct 10% --note \"no tests\"",
 		Flags: []cli.Flag{
@@ -65,6 +66,10 @@ func run(c *console.Console, ctx *cli.Context) error {
 			return acceptNewWork(c, folder.Folder(args[0]), work)
 		}
 	}
+	delay, isTime := late.ParseDuration(ctx.String("late"))
+	if len(args) == 1 && isTime && delay == 0 && len(ctx.LocalFlagNames()) == 1 {
+		return recordOnTime(c, args[0])
+	}
 	if len(args) == 0 || len(args) == 1 && len(ctx.LocalFlagNames()) > 0 {
 		return usage.Errorf("give the output folder and a student, as in: %s",
 			suggest.Example("decide graded ada --accept"))
@@ -89,6 +94,17 @@ func run(c *console.Console, ctx *cli.Context) error {
 		return exit.ClassError(err)
 	}
 	return c.Print(func(w io.Writer) { display.Effects(w, out, request.Adjustment.Note, effects, done) })
+}
+
+// recordOnTime records that the work of which no source of lateness speaks is on time.
+func recordOnTime(c *console.Console, out string) error {
+	defer setup.WatchConversion(c, out)()
+	defer c.DelayExit()()
+	effect, done, err := decide.RecordOnTime(out, config.FindTrack)
+	if err != nil {
+		return exit.ClassError(err)
+	}
+	return c.Print(func(w io.Writer) { display.OnTime(w, out, effect, done) })
 }
 
 // acceptNewWork records that the work that batch or merge has refused belongs to the folder's assignment.

@@ -23,7 +23,7 @@ func writeAttention(w io.Writer, attention attention.Attention, out string) {
 	}
 	fmt.Fprintln(w, "\nNeeds your attention")
 	for _, concern := range attention.ByStudent() {
-		fmt.Fprintf(w, "%s: %d\n", concern.Title, len(concern.Entries))
+		fmt.Fprintf(w, "%s: %d\n", concern.Title, concern.Count())
 		writeEntries(w, concern, out)
 	}
 }
@@ -122,6 +122,23 @@ func Effects(w io.Writer, outDir, note string, all []decide.Effect, done session
 	if note != "" {
 		fmt.Fprintf(w, "the student will see the note: %s\n", textfmt.Visible(note))
 	}
+	writeAfterDecision(w, outDir, done)
+}
+
+// OnTime writes what "isrgrade decide --late 0" has done without an id.
+func OnTime(w io.Writer, outDir string, effect decide.OnTime, done session.Report) {
+	count := textfmt.Plural(effect.Count, "submission now counts", "submissions now count")
+	fmt.Fprintf(w, "%s as on time. That says nothing about a later upload.\n", count)
+	for _, person := range effect.Skipped {
+		fmt.Fprintf(w, "  %s may be late, and is still held\n", textfmt.Visible(person.Label()))
+	}
+	if effect.Skipped != nil {
+		fmt.Fprintf(w, "  for the commands that end the hold, run: %s\n", suggest.Command("decide %s", outDir))
+	}
+	writeAfterDecision(w, outDir, done)
+}
+
+func writeAfterDecision(w io.Writer, outDir string, done session.Report) {
 	for _, stale := range done.Summary.StaleSheets {
 		fmt.Fprintln(w, textfmt.Visible(stale))
 	}

@@ -250,7 +250,7 @@ func openMark(hasOpenEntry bool) string {
 
 // countOpen counts the lines that have an [openMark].
 func (l differenceList) countOpen(items []gradeplan.Item) {
-	isMarked := func(it gradeplan.Item) bool { return it.Write != nil && it.HasOpenEntry }
+	isMarked := func(it gradeplan.Item) bool { return it.Write != nil && planreport.HasOpenEntry(it) }
 	count := len(lists.Filter(items, isMarked))
 	if count > 0 && l.book.Folder() != "" {
 		l.line("%s your attention; to see why, run: %s",

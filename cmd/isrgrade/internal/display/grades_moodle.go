@@ -29,7 +29,7 @@ func MoodleChanges(out io.Writer, r moodleroute.Result, book grades.Grades, comm
 		written = append(written, w.Items...)
 		for _, it := range w.Items {
 			if it.Write != nil {
-				changes = append(changes, describeWrite(w, it)+openMark(it.HasOpenEntry))
+				changes = append(changes, describeWrite(w, it)+openMark(planreport.HasOpenEntry(it)))
 			} else if w.Grade == nil {
 				pagesAlone = append(pagesAlone, planreport.Label(it))
 			}

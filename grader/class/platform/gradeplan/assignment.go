@@ -28,6 +28,9 @@ type Features struct {
 	// IsOwnList is set if no platform holds the grades, so that a zero must be written every time. IsRoster is set if
 	// that list does not even show the grades that were written before.
 	IsOwnList, IsRoster bool
+	// HasNoDates is set if nothing tells an old view of the grades from a new one. The history then keeps the grades
+	// that somebody has set by hand, so that an old view cannot undo them.
+	HasNoDates bool
 	// Attempts is nil if the platform does not show these settings, nor the number of an attempt.
 	Attempts *AttemptRules
 }
@@ -45,6 +48,13 @@ type Recipient struct {
 
 	IsLocked bool // the grade cannot be changed
 	IsStaff  bool // the person need not hand anything in
+	// NeedsOwnWrite is set for all members of a group if the platform cannot take one grade for them together.
+	NeedsOwnWrite bool
+	// Section is the student's part of the course as the platform names it, or "". Sections has each part of that name.
+	Section  string
+	Sections []string
+	// MayBeOld is set if the platform has shown the student since it showed Grade.
+	MayBeOld bool
 	// IsOutdated is set if the platform is known to have had a later grade than Grade.
 	IsOutdated bool
 }

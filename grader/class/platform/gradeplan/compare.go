@@ -143,7 +143,8 @@ func (p *planner) advise(it *Item) {
 	switch {
 	case rule.remedy == replaceIt && canReplace:
 		d.IsConflict, d.CanReplace = true, true
-	case it.Obstacle == EmptyAttemptIsLate, it.Obstacle == LostOnReopening, it.Obstacle == UnseenGrade:
+	case it.Obstacle == EmptyAttemptIsLate, it.Obstacle == LostOnReopening, it.Obstacle == UnseenGrade,
+		it.Obstacle == GroupWouldReopen:
 		// The reason says what to do.
 	case rule.remedy == writeIt && it.Obstacle == None:
 		d.CanWrite = true

@@ -20,7 +20,8 @@ func (p *planner) findScores(it *Item) error {
 	return nil
 }
 
-// decide sets it.Write, or else perhaps it.Obstacle. It reports whether there is a grade that could be written.
+// decide sets it.Write, even for a plan that only verifies, or else perhaps it.Obstacle. It reports whether there is
+// a grade that could be written.
 func (p *planner) decide(it *Item) bool {
 	due := p.dueGrade(it)
 	switch {
@@ -31,11 +32,10 @@ func (p *planner) decide(it *Item) bool {
 	case it.IsAccepted, it.hasScoreInEarlierAttempt():
 	case !it.IsReplaced && !it.stateIfDifferent().IsProtected() && p.mayLoseAttempt(it, *due):
 		it.Obstacle = IntoEmptyAttempt
-	case p.choices.Verify:
 	case it.IsReplaced:
 		it.Write = due
 	case it.stateIfDifferent().IsProtected():
-	case p.choices.Keep && it.Grade.Points != nil:
+	case p.choices.Keep && !p.choices.Verify && it.Grade.Points != nil:
 		it.Obstacle = Kept
 		it.Kept = due
 	default:

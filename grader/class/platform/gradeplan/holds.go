@@ -7,36 +7,38 @@ import (
 	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/late"
-	"isrgrade/grader/class/record/uploaded"
+	"isrgrade/grader/class/review/hold"
 	"isrgrade/internal/lists"
 )
 
-// [attention.Conclude] decides who is held. This file tells it what only the platform shows, which is whose a further
+// Package hold decides who is held. This file tells it what only the platform shows, which is whose a further
 // piece of work is, and applies its conclusions.
 
 // conclude finds each student's ids, hold and counting results, once all work is assigned.
 func (p *planner) conclude() {
-	var rows []uploaded.Row
-	var entries []decision.Entry
 	p.sharers = map[string]int{}
 	p.lateness = map[string]late.Lateness{}
+	reading := hold.Reading{Late: p.lateness, IsDraft: map[string]bool{}}
 	for at := range p.plan.Items {
 		it := &p.plan.Items[at]
 		p.identify(it)
 		for _, id := range it.allIDs {
 			row := it.Ref
 			row.ID = id
-			rows = append(rows, row)
+			reading.Rows = append(reading.Rows, row)
 			p.sharers[id]++
 			p.lateness[id] = p.lateness[id].With(it.Status.Late)
+			if it.Status.IsHandedIn() && !it.Status.HidesEarlierAttempt {
+				reading.IsDraft[id] = reading.IsDraft[id] || it.Status.Work == Draft
+			}
 		}
 		if p.holdsDraft(it) {
 			it.OtherWork = append(it.OtherWork, decision.Entry{Kind: decision.KindHeldDraft})
 		}
 		it.OtherWork = it.entriesOfOtherWork()
-		entries = append(entries, it.OtherWork...)
+		reading.Entries = append(reading.Entries, it.OtherWork...)
 	}
-	p.conclusions = p.class.Conclude(rows, entries, p.lateness)
+	p.conclusions = p.class.Observed.ConcludeWith(reading)
 	for at := range p.plan.Items {
 		it := &p.plan.Items[at]
 		counting := p.conclusions.Counting(it.allIDs)
@@ -44,7 +46,7 @@ func (p *planner) conclude() {
 		it.Results = slices.DeleteFunc(slices.Clone(it.Matched), func(graded assessment.Assessment) bool {
 			return !slices.Contains(counting, graded.ID)
 		})
-		it.HasOpenEntry = it.HasFiles() && p.conclusions[counting[0]].Questions != nil
+		it.Record = p.conclusions[counting[0]].Record
 		if len(it.Results) == 0 {
 			it.IDs = it.allIDs
 		}

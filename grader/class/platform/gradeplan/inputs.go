@@ -3,10 +3,9 @@ package gradeplan
 import (
 	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/record/decision"
-	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/record/uploaded"
-	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/review/hold"
 	"isrgrade/grader/result"
 )
 
@@ -29,8 +28,8 @@ type ClassWork struct {
 	AbsentID func(students.Student) string
 	// FindID returns the id of the submission that a name from the user refers to. It may be nil.
 	FindID func(name string) (string, error)
-	// Conclude is the [attention.Index.ConcludeWith] of the class. It is required.
-	Conclude func([]uploaded.Row, []decision.Entry, map[string]late.Lateness) attention.Conclusions
+	// Observed has the facts on which it depends whether a score is held.
+	Observed hold.Class
 }
 
 // A History is what the output folder remembers of the platform's grades.

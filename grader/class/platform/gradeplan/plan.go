@@ -3,7 +3,7 @@
 //
 // Invariants:
 //   - Only a student with a final score gets a grade, or a zero on request if nothing was handed in.
-//   - The grade of a held student (see [attention.Hold]) stays as it is.
+//   - The grade of a held student (see [hold.Hold]) stays as it is.
 //   - A grade that isrgrade did not write is replaced only on request.
 //   - A grade goes into an empty, reopened attempt only on request, unless that is known to do no harm.
 //   - A score that the platform would not take is not written.
@@ -16,7 +16,7 @@ import (
 	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/record/uploaded"
-	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/review/hold"
 	"isrgrade/grader/result"
 )
 
@@ -27,6 +27,8 @@ type Plan struct {
 	Doubtful []Author
 	// Unmatched has the work in [ClassWork.NewWork] that names no student.
 	Unmatched []decision.Work
+	// ZeroDoubts are the signs that zeros for missing work may be wrong.
+	ZeroDoubts []ZeroDoubt
 	// ReplacesAll is set if [Choices.Replace] has the word [WholeClass], and HasStudentAll if that is a student's id.
 	ReplacesAll, HasStudentAll bool
 }
@@ -58,6 +60,8 @@ type Item struct {
 	HasScore bool           // the present grade is the one that would be written
 	Obstacle Reason         // why the student's score cannot be written, or None
 	Missing  *Missing       // set for a student who must hand in, and has no submission
+	// IsOfUnwritableGroup is set if the members need a write each, and the first may open the next attempt.
+	IsOfUnwritableGroup bool
 
 	State      State
 	Outcome    Outcome
@@ -75,9 +79,8 @@ type Work struct {
 	Results []assessment.Assessment // those that count
 	Scored  []assessment.Assessment // those of Results that have a final score
 	Scores  []result.Points         // their scores, converted to the platform's maximum
-	Hold    attention.Hold
-	// HasOpenEntry is set if the student has a submission, and is on the list "Needs your attention".
-	HasOpenEntry bool
+	Hold    hold.Hold
+	Record  hold.Record // all that is known about the first of the submissions that count
 	// OtherWork has the entries about work that may have to count in place of the graded files.
 	OtherWork []decision.Entry
 	// IsWaiting is set if a submission has no current result.
@@ -112,7 +115,7 @@ type planner struct {
 	plan    Plan
 
 	recall       func(uploaded.Row) uploaded.Row // adds what the history has about a student
-	conclusions  attention.Conclusions
+	conclusions  hold.Conclusions
 	sharers      map[string]int           // the number of students who have each id
 	lateness     map[string]late.Lateness // what the platform says of each submission, by id
 	withOwnTime  []Recipient              // the students whose own due date may not have passed
@@ -151,9 +154,19 @@ func Make(assignment Assignment, class ClassWork, history History, choices Choic
 		if !p.decide(it) && it.IsReplaced {
 			return Plan{}, &ReplaceError{At: at, Item: *it, Undone: p.undonePoints(it)}
 		}
-		p.compare(it, accepted[at])
-		it.Next = p.nextRow(it)
 	}
+	p.withholdGroupGrades()
+	for at := range p.plan.Items {
+		it := &p.plan.Items[at]
+		if choices.Verify {
+			it.Write = nil
+		}
+		if it.Outcome != LeftOut {
+			p.compare(it, accepted[at])
+			it.Next = p.nextRow(it)
+		}
+	}
+	p.plan.ZeroDoubts = p.doubtZeros()
 	return p.plan, nil
 }
 

@@ -24,6 +24,7 @@ const (
 	EmptyAttemptIsLate // see [Status.PenalizesEmptyAttempt]
 	LostOnReopening    // see [Status.LosesGradeOnReopening]
 	UnseenGrade        // see [Status.MayHideGrade]
+	GroupWouldReopen   // see [Item.IsOfUnwritableGroup]
 	IntoEmptyAttempt   // only [Choices.Replace] writes there
 	Kept               // see [Choices.Keep]
 

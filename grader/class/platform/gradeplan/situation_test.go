@@ -13,7 +13,7 @@ import (
 	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/record/uploaded"
-	"isrgrade/grader/class/report/attention"
+	"isrgrade/grader/class/review/hold"
 	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/result"
 )
@@ -190,17 +190,15 @@ func (s situation) class(known uploaded.Rows) gradeplan.ClassWork {
 	if s.gone {
 		class.Gone = []students.Person{{ID: "5", Name: "Ann Ash"}}
 	}
-	index := attention.Index{Summaries: summary.OfAll(class.Results)}
+	index := hold.Class{Summaries: summary.OfAll(class.Results)}
 	index.Notices.Sheets.Rows = known
 	for _, student := range class.Ungraded {
 		index.Notices.WithoutResult = append(index.Notices.WithoutResult, student.ID)
 	}
-	class.Conclude = index.ConcludeWith
 	if s.held {
-		class.Conclude = func([]uploaded.Row, []decision.Entry, map[string]late.Lateness) attention.Conclusions {
-			return attention.Conclusions{"5": {Hold: attention.Hold{{Problem: "handed in again"}}}}
-		}
+		index.Notices.Entries = []decision.Entry{{Kind: decision.KindLostChoice, ID: "5"}}
 	}
+	class.Observed = index
 	return class
 }
 

@@ -109,6 +109,13 @@ func (p *planner) nextRow(it *Item) uploaded.Row {
 	} else if it.Known.LastAccepted.IsAbout(grade) {
 		row.LastAccepted = it.Known.LastAccepted
 	}
+	switch {
+	case !p.Features.HasNoDates || it.IsReplaced:
+	case it.IsAccepted || it.State.IsProtected() || it.Grade.IsExcused():
+		row.Manual = new(it.Grade)
+	case it.MayBeOld:
+		row.Manual = it.Known.Manual
+	}
 	return row
 }
 

@@ -1,7 +1,8 @@
 package gradesheet
 
 import (
-	"isrgrade/grader/class/record/late"
+	"slices"
+
 	"isrgrade/internal/inputfile"
 )
 
@@ -28,18 +29,42 @@ func (r *Roster) Reopened() map[string]bool {
 	return ids
 }
 
-// ChangesLateness reports whether r says something else about the lateness of any of its students than earlier does.
+// ChangesLateness reports whether r says something new about the lateness of any of its students, or seems to. A column
+// that is gone says nothing.
 func (r *Roster) ChangesLateness(earlier *Roster) bool {
-	before := map[string]late.Lateness{}
+	before := map[string]StudentRow{}
 	for at, student := range earlier.list.Students {
-		before[earlier.person(at).ID] = student.Status.Late
+		before[earlier.person(at).ID] = student
 	}
 	for at, student := range r.list.Students {
-		if student.Status.Late != before[r.person(at).ID] {
+		last := before[r.person(at).ID]
+		differs := student.Status.Late != last.Status.Late || student.LateCell != last.LateCell
+		if differs && student.Status.Late.IsStated() {
 			return true
 		}
 	}
-	return false
+	return !slices.Equal(r.UnreadLateColumns(), earlier.UnreadLateColumns())
+}
+
+// OwnLateCells returns the cells of the instructor's own column for lateness, by the id of their row. It returns nil
+// without such a column. The receiver may be nil.
+func (r *Roster) OwnLateCells() map[string]string {
+	if r == nil || !r.list.HasOwnLateColumn {
+		return nil
+	}
+	cells := map[string]string{}
+	for at, student := range r.list.Students {
+		cells[r.person(at).ID] = student.LateCell
+	}
+	return cells
+}
+
+// UnreadLateColumns returns [List.UnreadLateColumns]. The receiver may be nil.
+func (r *Roster) UnreadLateColumns() []string {
+	if r == nil {
+		return nil
+	}
+	return r.list.UnreadLateColumns
 }
 
 // ParseRoster reads the content of a roster's file. Errors in it are *inputfile.Error.

@@ -146,6 +146,20 @@ func latenessOfVersion(row StudentRow, submission students.Student) late.Latenes
 	return row.latenessOfUpload(submission)
 }
 
+// platformsLateness is like [latenessOfVersion], but leaves out the instructor's own cell. Only the output folder knows
+// which files that is about.
+func (r *Roster) platformsLateness(row StudentRow, submission students.Student) late.Lateness {
+	switch {
+	case !r.list.HasOwnLateColumn:
+		return latenessOfVersion(row, submission)
+	case !row.Status.IsHandedIn() || row.Status.IsReopened:
+		return late.Lateness{}
+	case late.FromCell(row.LateCell).IsLate(): // The cell has taken the place of the worksheet's status.
+		return latenessOf(row.Status.Text)
+	}
+	return row.Status.Late
+}
+
 // rosterQuery returns what is needed to look up one author of the submission in the roster.
 func rosterQuery(e students.Student, author students.Member) Author {
 	return Author{
@@ -174,13 +188,14 @@ func (r *Roster) fillNames(
 		known = lists.AppendNew(known, match.Students...)
 		for _, at := range match.Students {
 			student, person := r.list.Students[at], r.person(at)
-			inRoster = inRoster.With(latenessOfVersion(student, *entry))
+			inRoster = inRoster.With(r.platformsLateness(student, *entry))
+			entry.RosterIDs = lists.AppendNew(entry.RosterIDs, person.ID)
 			entry.Keys = lists.AppendNew(entry.Keys, student.Keys...) // ids, logins and email addresses
 			fullName := cmp.Or(person.Name, author.Name)
 			people = append(people, students.Member{ID: person.ID, Name: fullName, Email: student.Email})
 		}
 	}
-	if !entry.Late.IsKnown || inRoster.IsLate() { // A download at most marks late work, and a roster may say how late.
+	if !entry.Late.IsStated() || inRoster.IsLate() { // A download at most marks late work, and a sheet may say how late.
 		entry.Late = inRoster
 	}
 	if group {

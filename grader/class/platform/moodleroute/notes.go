@@ -123,15 +123,10 @@ func (s *student) gradebookText() string {
 
 // explainRefusals keeps the report from advising to send a score that cannot be written.
 func (b *Book) explainRefusals(r *Result) {
-	unwritable := slices.Concat(r.unwritable...)
 	for i := range r.Differences {
 		d := &r.Differences[i]
-		isMeant := func(s *student) bool { return s.person.Keys[0] == d.Key }
-		switch {
-		case slices.ContainsFunc(b.students, func(s *student) bool { return s.isRefused() && isMeant(s) }):
+		if slices.ContainsFunc(b.students, func(s *student) bool { return s.isRefused() && s.person.Keys[0] == d.Key }) {
 			d.Why, d.Remedies = "Moodle refuses to show the student", gradeplan.Remedies{}
-		case d.CanWrite && slices.ContainsFunc(unwritable, isMeant):
-			d.Why, d.Remedies = "the score cannot be sent; grade the group in Moodle", gradeplan.Remedies{}
 		}
 	}
 }

@@ -23,8 +23,7 @@ type Result struct {
 	// Surprises are those that nobody has answered. While there is one, [Book.Send] writes nothing.
 	Surprises []Surprise
 
-	answered   []*student
-	unwritable [][]*student // the members of each group that is noted as [GroupWouldReopen]
+	answered []*student
 }
 
 // HasArrived reports whether Moodle has every grade, as far as that is not the instructor's to release.
@@ -57,6 +56,7 @@ func (b *Book) Plan(class gradeplan.ClassWork, history gradeplan.History, choice
 		authors[s.person.ID] = append(authors[s.person.ID], at)
 		ids[known.ShownID] = s.person.ID
 	}
+	b.markOwnWrites(assignment.Students)
 	assignment.Directory = authors
 	class.AbsentID = func(absent students.Student) string { return ids[absent.ID] }
 	history.Rows = b.Log.applyTo(history.Rows, b.students)
@@ -68,14 +68,6 @@ func (b *Book) Plan(class gradeplan.ClassWork, history gradeplan.History, choice
 	}
 	r := Result{Report: planreport.New(plan, terms), Plan: plan, Name: a.Name}
 	b.schedule(&r)
-	if choices.Verify && a.TeamSubmission { // Only a plan with writes shows which groups cannot get theirs.
-		choices.Verify = false
-		sending, _ := b.Plan(class, history, choices) // No error depends on that choice.
-		r.unwritable = sending.unwritable
-	}
-	for _, members := range r.unwritable {
-		r.Unsent = addNote(r.Unsent, GroupWouldReopen, members[0].groupLabel())
-	}
 	r.Unsent = append(r.Unsent, b.failures...)
 	b.checkArrival(&r)
 	b.findSurprises(&r)

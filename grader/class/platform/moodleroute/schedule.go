@@ -30,6 +30,9 @@ type Write struct {
 func (b *Book) schedule(r *Result) {
 	for _, members := range b.units() {
 		var all Write
+		if r.Plan.Items[members[0]].IsOfUnwritableGroup {
+			r.Unsent = addNote(r.Unsent, GroupWouldReopen, b.students[members[0]].groupLabel())
+		}
 		for _, at := range members {
 			if s := b.students[at]; s.isRefused() {
 				r.Unsent = addNote(r.Unsent, Unreadable, s.label()+": "+s.Refusal.Error())
@@ -38,7 +41,7 @@ func (b *Book) schedule(r *Result) {
 			all.students = append(all.students, b.students[at])
 			all.Items = append(all.Items, r.Plan.Items[at])
 		}
-		b.scheduleUnit(r, all, len(all.students) == len(members))
+		b.scheduleUnit(r, all)
 	}
 	for at, w := range r.Writes {
 		r.Writes[at].bases = b.basesOf(w.students)
@@ -60,26 +63,32 @@ func (b *Book) units() (all [][]int) {
 	return all
 }
 
-func (b *Book) scheduleUnit(r *Result, unit Write, isWhole bool) {
-	if unit.Grade = commonGrade(unit.Items); unit.Grade != nil && isWhole && b.canWriteOnce(unit.students) {
+// markOwnWrites sets [gradeplan.Recipient.NeedsOwnWrite] for the students of the book.
+func (b *Book) markOwnWrites(all []gradeplan.Recipient) {
+	for _, unit := range b.units() {
+		var members []*student
+		for _, at := range unit {
+			members = append(members, b.students[at])
+		}
+		needsOwnWrite := slices.ContainsFunc(members, (*student).isRefused) || !b.canWriteOnce(members)
+		for _, at := range unit {
+			all[at].NeedsOwnWrite = needsOwnWrite
+		}
+	}
+}
+
+func (b *Book) scheduleUnit(r *Result, unit Write) {
+	if unit.Grade = gradeplan.CommonGrade(unit.Items); unit.Grade != nil && !unit.Items[0].NeedsOwnWrite {
 		r.Writes = append(r.Writes, b.withPage(r, b.forNewestAttempt(unit)))
 		return
 	}
-	var writes []Write
 	for i, s := range unit.students {
 		w := Write{Items: unit.Items[i : i+1], Grade: unit.Items[i].Write, students: []*student{s}}
 		if w.Grade != nil {
-			writes = append(writes, b.forNewestAttempt(w))
+			r.Writes = append(r.Writes, b.withPage(r, b.forNewestAttempt(w)))
 		} else if w = b.pageAlone(r, w); w.Page != nil {
 			r.Writes = append(r.Writes, w)
 		}
-	}
-	if slices.ContainsFunc(writes, func(w Write) bool { return w.OpensAttempt }) {
-		r.unwritable = append(r.unwritable, unit.students)
-		return
-	}
-	for _, w := range writes {
-		r.Writes = append(r.Writes, b.withPage(r, w))
 	}
 }
 
@@ -111,24 +120,6 @@ func (b *Book) hasSameFeedback(one, other *student) bool {
 	}
 	x, y := one.Status.Newest, other.Status.Newest
 	return x.Comment().Text == y.Comment().Text && slices.EqualFunc(x.FeedbackFiles(), y.FeedbackFiles(), isSame)
-}
-
-// commonGrade returns the grade that is to be written, if all others get it too or have it as their score already.
-func commonGrade(items []gradeplan.Item) *result.Points {
-	first := slices.IndexFunc(items, func(it gradeplan.Item) bool { return it.Write != nil })
-	if first < 0 {
-		return nil
-	}
-	grade := items[first].Write
-	for _, it := range items {
-		getsIt := it.Write != nil && *it.Write == *grade
-		hasIt := it.HasScore && it.Has(*grade) && !it.IsLocked
-		hasSamePage := it.ID() == items[first].ID() || it.Results == nil && items[first].Results == nil
-		if !getsIt && !hasIt || !hasSamePage {
-			return nil
-		}
-	}
-	return grade
 }
 
 func (b *Book) forNewestAttempt(w Write) Write {

@@ -42,43 +42,6 @@ func TestWhenAGradeMayOpenAnAttempt(t *testing.T) {
 	}
 }
 
-func TestWhenAGroupGetsOneGrade(t *testing.T) {
-	type member struct {
-		id                           string
-		write, grade                 *result.Points
-		hasScore, isLocked, isAbsent bool
-	}
-	itemOf := func(m member) gradeplan.Item {
-		it := gradeplan.Item{Write: m.write, HasScore: m.hasScore, IsLocked: m.isLocked, IDs: []string{m.id}}
-		it.Grade.Points, it.Grade.Max = m.grade, result.Hundred
-		if !m.isAbsent {
-			it.Results = []assessment.Assessment{{ID: m.id}}
-		}
-		return it
-	}
-	gets80, gets0 := member{id: "red", write: points(80)}, member{id: "ada", write: points(0), isAbsent: true}
-	for _, test := range []struct {
-		situation string
-		ada, ben  member
-		want      string
-	}{
-		{"both get the score", gets80, gets80, "80"},
-		{"one gets other points", gets80, member{id: "red", write: points(70)}, "none"},
-		{"one has the score", gets80, member{id: "red", grade: points(80), hasScore: true}, "80"},
-		{"one has it, but is held", gets80, member{id: "red", grade: points(80)}, "none"},
-		{"one has other points already", gets80, member{id: "red", grade: points(70), hasScore: true}, "none"},
-		{"one is locked", gets80, member{id: "red", grade: points(80), hasScore: true, isLocked: true}, "none"},
-		{"one has another page", gets80, member{id: "ben", write: points(80)}, "none"},
-		{"both get a zero, and no page", gets0, member{id: "ben", write: points(0), isAbsent: true}, "0"},
-		{"only the second has a page", gets0, member{id: "ben", write: points(0)}, "none"},
-		{"only the first has one", member{id: "ben", write: points(0)}, gets0, "none"},
-	} {
-		if got := textOf(commonGrade([]gradeplan.Item{itemOf(test.ada), itemOf(test.ben)})); got != test.want {
-			t.Errorf("%s: got %s, want %s", test.situation, got, test.want)
-		}
-	}
-}
-
 func TestWhenOneFormMayBeSavedForAGroup(t *testing.T) {
 	feedback := func(comment string, file moodle.File) moodle.Attempt {
 		text := `{"feedbackplugins": [{"type": "file", "fileareas": [{}]}, ` +
@@ -223,6 +186,43 @@ func TestWhatDropsAWriteThatWasPlanned(t *testing.T) {
 		w := Write{bases: b.basesOf([]*student{planned.student(t)}), Grade: test.grade, students: b.students}
 		if got := b.isOutdated(w, draft{}); got != test.want {
 			t.Errorf("%s: got %t", test.situation, got)
+		}
+	}
+}
+
+func TestWhenAGroupGetsOneGrade(t *testing.T) {
+	type member struct {
+		id                           string
+		write, grade                 *result.Points
+		hasScore, isLocked, isAbsent bool
+	}
+	itemOf := func(m member) gradeplan.Item {
+		it := gradeplan.Item{Write: m.write, HasScore: m.hasScore, IsLocked: m.isLocked, IDs: []string{m.id}}
+		it.Grade.Points, it.Grade.Max = m.grade, result.Hundred
+		if !m.isAbsent {
+			it.Results = []assessment.Assessment{{ID: m.id}}
+		}
+		return it
+	}
+	gets80, gets0 := member{id: "red", write: points(80)}, member{id: "ada", write: points(0), isAbsent: true}
+	for _, test := range []struct {
+		situation string
+		ada, ben  member
+		want      string
+	}{
+		{"both get the score", gets80, gets80, "80"},
+		{"one gets other points", gets80, member{id: "red", write: points(70)}, "none"},
+		{"one has the score", gets80, member{id: "red", grade: points(80), hasScore: true}, "80"},
+		{"one has it, but is held", gets80, member{id: "red", grade: points(80)}, "none"},
+		{"one has other points already", gets80, member{id: "red", grade: points(70), hasScore: true}, "none"},
+		{"one is locked", gets80, member{id: "red", grade: points(80), hasScore: true, isLocked: true}, "none"},
+		{"one has another page", gets80, member{id: "ben", write: points(80)}, "none"},
+		{"both get a zero, and no page", gets0, member{id: "ben", write: points(0), isAbsent: true}, "0"},
+		{"only the second has a page", gets0, member{id: "ben", write: points(0)}, "none"},
+		{"only the first has one", member{id: "ben", write: points(0)}, gets0, "none"},
+	} {
+		if got := textOf(gradeplan.CommonGrade([]gradeplan.Item{itemOf(test.ada), itemOf(test.ben)})); got != test.want {
+			t.Errorf("%s: got %s, want %s", test.situation, got, test.want)
 		}
 	}
 }

@@ -9,6 +9,7 @@ import (
 
 	"isrgrade/grader/class/platform/gradeplan"
 	"isrgrade/grader/class/record/uploaded"
+	"isrgrade/grader/class/report/attention"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
 	"isrgrade/internal/inputfile"
@@ -37,7 +38,7 @@ func (t Terms) whyDifferent(it gradeplan.Item, shown string) string {
 func (t Terms) explain(reason gradeplan.Reason, it gradeplan.Item, shown string) string {
 	switch reason {
 	case gradeplan.Held:
-		return "held: " + it.Hold.Reason()
+		return "held: " + attention.Explain(it.Hold).Reason()
 	case gradeplan.HasText:
 		return t.hasGrade(shown)
 	case gradeplan.OnScale, gradeplan.Locked, gradeplan.AboveMaximum, gradeplan.EmptyAttemptIsLate,
@@ -67,12 +68,13 @@ func (t Terms) explain(reason gradeplan.Reason, it gradeplan.Item, shown string)
 // fixedSentence returns the sentence for a reason that needs no detail. It is "" for [gradeplan.None].
 func fixedSentence(reason gradeplan.Reason) string {
 	return map[gradeplan.Reason]string{
-		gradeplan.NoSubmission: noSubmission,
-		gradeplan.NotGraded:    "the submission has no current result; run batch",
-		gradeplan.InOtherShard: "the submission is in another shard; merge the shards",
-		gradeplan.GraderFailed: "the grader failed, not the program: grade it again",
-		gradeplan.Kept:         "--keep leaves it",
-		gradeplan.NotArrived:   "the correction was written, but did not arrive",
+		gradeplan.NoSubmission:     noSubmission,
+		gradeplan.NotGraded:        "the submission has no current result; run batch",
+		gradeplan.InOtherShard:     "the submission is in another shard; merge the shards",
+		gradeplan.GraderFailed:     "the grader failed, not the program: grade it again",
+		gradeplan.Kept:             "--keep leaves it",
+		gradeplan.GroupWouldReopen: "the score cannot be sent; grade the group in Moodle",
+		gradeplan.NotArrived:       "the correction was written, but did not arrive",
 		gradeplan.UndoneTwice: "it is as before the upload, so either you skipped that or the platform undoes it, " +
 			"as a late policy does",
 		gradeplan.ExternalGrade:     "isrgrade has no record of writing that grade",
@@ -135,7 +137,8 @@ func (t Terms) whyNoZero(it gradeplan.Item, shown string) (why, advice string) {
 	case gradeplan.GroupHasTime:
 		return reason.Author.Label() + " may still hand in for the group", ""
 	case gradeplan.ByHold:
-		return it.Hold[0].Problem, it.Hold[0].Advice
+		first := attention.Explain(it.Hold)[0]
+		return first.Problem, first.Advice
 	case gradeplan.RefusedByPlatform:
 		return t.whyRefused(reason.Refusal, 0, it), ""
 	case gradeplan.UnmatchedWork:

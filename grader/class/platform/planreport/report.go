@@ -149,7 +149,7 @@ func (t Terms) difference(it gradeplan.Item, shown string) Difference {
 		d.Grade = t.Number(*it.Write)
 	}
 	if it.Outcome == gradeplan.Differs {
-		d.Hold = it.Hold
+		d.Hold = attention.Explain(it.Hold)
 	}
 	if before := it.Difference.Before; before != nil {
 		d.Before = t.Number(*before.Points)
@@ -174,6 +174,11 @@ func EarlierGrade(it gradeplan.Item) string {
 		return ""
 	}
 	return it.Status.EarlierGrade.String() + " (for an earlier attempt)"
+}
+
+// HasOpenEntry reports whether a student has a submission, and is on the list "Needs your attention".
+func HasOpenEntry(it gradeplan.Item) bool {
+	return it.HasFiles() && attention.Questions(it.Record) != nil
 }
 
 // Label returns a student's name and id, as the platform has them.

@@ -7,22 +7,18 @@ import (
 	"isrgrade/grader/class/platform/planreport"
 	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/record/decision"
-	"isrgrade/grader/class/report/attention"
 	"isrgrade/grader/class/review/summary"
 )
 
 // planAlone completes the options for a class that has no output folder, and therefore no decisions.
 func (s *Sheet) planAlone(results []assessment.Assessment, options Options, verifies bool) (Result, error) {
 	options.Results, options.Verify = results, verifies
-	if options.Conclude != nil {
-		return s.Fill(options)
-	}
-	index := attention.Index{Summaries: summary.OfAll(results)}
+	index := &options.Observed
+	index.Summaries = summary.OfAll(results)
 	index.Notices.Sheets.Rows = options.Rows
 	for _, student := range options.Ungraded {
 		index.Notices.WithoutResult = append(index.Notices.WithoutResult, student.ID)
 	}
-	options.Conclude = index.ConcludeWith
 	return s.Fill(options)
 }
 

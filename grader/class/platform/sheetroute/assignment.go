@@ -1,6 +1,9 @@
 package sheetroute
 
 import (
+	"slices"
+	"strings"
+
 	"isrgrade/grader/class/platform/gradeplan"
 	"isrgrade/grader/class/platform/gradesheet"
 	"isrgrade/grader/class/platform/planreport"
@@ -68,23 +71,33 @@ func (c *column) readAssignment(class gradeplan.ClassWork, known uploaded.Rows) 
 		EnforcesMax:  c.isWorksheetGrade() && worksheet.MaximumColumn >= 0 && c.max.points > 0,
 		IsOwnList:    c.isOwnList(),
 		IsRoster:     c.isRoster,
+		HasNoDates:   c.platform != moodle,
 	}
+	sections := slices.IndexFunc(c.list.Header.Texts(), func(title string) bool {
+		return strings.EqualFold(title, "section") || strings.EqualFold(title, "sections")
+	})
 	for at, student := range c.list.Students {
 		a.Students = append(a.Students, gradeplan.Recipient{
-			Ref: refs[at], ShownID: student.DisplayID, Status: c.statusOf(student), Version: student.Modified,
+			Ref: refs[at], ShownID: student.DisplayID, Status: c.statusOf(student, class), Version: student.Modified,
 			Grade:    c.grade(student.Row.Text(c.at)),
 			IsLocked: student.Locked && c.isWorksheetGrade(), IsStaff: !c.list.MustHandIn(student),
+			Section: student.Row.Text(sections), Sections: sectionsIn(student.Row.Text(sections)),
 		})
 	}
 	return a, nil
 }
 
-func (c *column) statusOf(student gradesheet.StudentRow) gradeplan.Status {
+func (c *column) statusOf(student gradesheet.StudentRow, class gradeplan.ClassWork) gradeplan.Status {
 	status := student.Status
 	status.NeedsGrade = needsGrading.MatchString(student.Row.Text(c.at))
-	// Moodle's worksheet and the instructor's own list are about the newest work. Other sheets may be about any version.
-	isOwnCell := c.isPlain() && student.SubmissionID == "" && student.Commit == ""
-	if c.list.ParticipantPrefix() == "" && !isOwnCell {
+	// Moodle's worksheet is about the newest work, and so is a cell of the instructor's that no batch has read. Other
+	// sheets may be about any version.
+	read, wasRead := class.Observed.Notices.Cells[student.Keys[0]]
+	switch {
+	case c.list.ParticipantPrefix() != "":
+	case c.list.HasOwnLateColumn && !(wasRead && read.Text == student.LateCell):
+		status.Late.Source = late.OwnRoster
+	default:
 		status.Late = late.Lateness{}
 	}
 	return status
@@ -106,4 +119,12 @@ func (c *column) terms() planreport.Terms {
 		t.HasStatus = t.HasStatus || c.list.ParticipantPrefix() != "" && student.Status.Late.IsLate()
 	}
 	return t
+}
+
+// sectionsIn splits a student's sections, which Canvas joins as "A and B", or as "A, B, and C".
+func sectionsIn(cell string) []string {
+	if first, last, isList := strings.Cut(cell, ", and "); isList {
+		return append(strings.Split(first, ", "), last)
+	}
+	return strings.Split(cell, " and ")
 }

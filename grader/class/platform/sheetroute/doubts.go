@@ -37,9 +37,7 @@ func (c *column) raiseDoubts(r *Result, choices gradeplan.Choices) {
 		})
 		r.letAllConfirmZeros()
 	}
-	c.doubtEmptySections(r)
-	c.doubtMostZeros(r)
-	r.doubtDueDate()
+	r.addZeroDoubts()
 }
 
 // doubt raises a doubt about the given students, unless the user has named all that are written.

@@ -111,7 +111,6 @@ func (s *Sheet) Fill(options Options) (Result, error) {
 	if r.Plan, err = gradeplan.Make(assignment, options.ClassWork, options.History, options.Choices); err != nil {
 		return Result{}, c.explain(err)
 	}
-	c.rememberManualGrades(r.Plan, age)
 	r.Report = planreport.New(r.Plan, c.terms())
 	r.Record.Digest = age.digest
 	if r.Upload, err = c.changes(r.Plan, options.Verify); err != nil {

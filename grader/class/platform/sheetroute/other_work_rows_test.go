@@ -3,13 +3,11 @@ package sheetroute
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/record/decision"
-	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
-	"isrgrade/grader/class/record/uploaded"
-	"isrgrade/grader/class/report/attention"
 )
 
 // changesOf lists the new cells of a filled sheet.
@@ -48,10 +46,9 @@ func TestWhomWorkThatNoRunHasSeenKeepsFromAScoreOrAZero(t *testing.T) {
 }
 
 func TestAChosenSubmissionIsFilledInAlthoughAnotherIsNotGraded(t *testing.T) {
-	options := Options{Ungraded: studentsOf(byEmail(0)...),
-		Conclude: func([]uploaded.Row, []decision.Entry, map[string]late.Lateness) attention.Conclusions {
-			return attention.Conclusions{"5": {Displaces: []string{"5", "ann@x.org"}}}
-		}}
+	options := Options{Ungraded: studentsOf(byEmail(0)...)}
+	accepted := decision.Facts{SheetEntries: []string{decision.OneOfSeveral("", []string{"5", "ann@x.org"}).Key()}}
+	options.Observed.Notices.Decisions = map[string]decision.Decision{"5": {Seen: accepted, ChosenAt: time.Now()}}
 	const sheet = "ID,Email,Grade\n5,ann@x.org,\n6,bo@x.org,\n"
 	if got := changesOf(fillWith(t, sheet, options, resultsOfRows(0b011)...)); got != "5=80 6=80" {
 		t.Errorf("wrote %q", got)

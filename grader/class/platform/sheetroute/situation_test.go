@@ -10,10 +10,8 @@ import (
 	"isrgrade/grader/class/platform/gradesheet"
 	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/record/decision"
-	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/record/uploaded"
-	"isrgrade/grader/class/report/attention"
 	"isrgrade/grader/result"
 )
 
@@ -112,10 +110,7 @@ func (s situation) options() Options {
 		Column: "Grade", ZeroMissing: s.zeroMissing,
 	}
 	if s.held {
-		hold := attention.Hold{{Problem: "handed in again", WhyHeld: "handed in again"}}
-		o.Conclude = func([]uploaded.Row, []decision.Entry, map[string]late.Lateness) attention.Conclusions {
-			return attention.Conclusions{"5": {Hold: hold}}
-		}
+		o.Observed.Notices.Entries = []decision.Entry{{Kind: decision.KindLostChoice, ID: "5"}}
 	}
 	if s.accept {
 		o.Accept = []string{"Ann Ash"}

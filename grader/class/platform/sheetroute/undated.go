@@ -32,6 +32,7 @@ func (c *column) checkOrder(all []gradeplan.Recipient, options Options) (a age) 
 		})
 	}
 	for at, student := range all {
+		all[at].MayBeOld = a.mayBeOld
 		if a.mayBeOld {
 			all[at].IsOutdated = lacksManualGrade(recall(student.Ref), student.Grade)
 		} else {
@@ -53,19 +54,6 @@ func isInLaterExport(known uploaded.Row, cell uploaded.Grade, digest string) boo
 func lacksManualGrade(known uploaded.Row, cell uploaded.Grade) bool {
 	manual := known.Manual
 	return manual != nil && (manual.Points != nil || manual.Text != "") && !(uploaded.Base{*manual}).Has(cell)
-}
-
-// rememberManualGrades sets the next value of each student's [uploaded.Cell.Manual].
-func (c *column) rememberManualGrades(plan gradeplan.Plan, a age) {
-	for at, it := range plan.Items {
-		switch {
-		case c.platform == moodle || it.IsReplaced || it.Outcome == gradeplan.LeftOut:
-		case it.IsAccepted || it.State.IsProtected() || it.Grade.IsExcused():
-			plan.Items[at].Next.Manual = &it.Grade
-		case a.mayBeOld:
-			plan.Items[at].Next.Manual = it.Known.Manual
-		}
-	}
 }
 
 // warnOfLaterGrades warns of each row that lacks a later grade. A sheet that is verified is taken to be current.

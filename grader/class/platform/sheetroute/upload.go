@@ -7,6 +7,7 @@ import (
 
 	"isrgrade/grader/class/platform/gradeplan"
 	"isrgrade/grader/class/platform/gradesheet"
+	"isrgrade/grader/class/platform/planreport"
 	"isrgrade/grader/result"
 )
 
@@ -65,7 +66,7 @@ func (c *column) changes(plan gradeplan.Plan, verifies bool) (u Upload, err erro
 func (c *column) change(student gradesheet.StudentRow, it gradeplan.Item, points result.Points) Change {
 	change := Change{Line: student.Row.Line, Student: student.DisplayID, Name: student.Name}
 	change.Old = student.Row.Cells[c.at].Text
-	change.HasOpenEntry = it.HasOpenEntry
+	change.HasOpenEntry = planreport.HasOpenEntry(it)
 	change.New = c.formatPoints(points)
 	// A group's name lists the members at the time of grading, so the student's name in the sheet is better.
 	if len(it.Results) > 0 && (len(it.Results[0].Members) == 0 || change.Name == "") {

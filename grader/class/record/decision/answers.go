@@ -13,15 +13,8 @@ import (
 // keyFiles stands for the question whether the graded files are the ones that count. It is no entry's key.
 const keyFiles = "files"
 
-// answers reports whether setting a answers the entry with the given key. A deduction answers only the one
-// about itself.
+// answers reports whether setting a answers the entry with the given key. A deduction answers none.
 func (a Adjustment) answers(key string) bool {
-	switch key {
-	case KeyLateOfOtherFiles, KeyStaleAcceptance:
-		return a.Reviewed || a.Points != nil || a.Late != nil
-	case KeyStaleDeduction:
-		return a.Reviewed || a.SetsScore()
-	}
 	switch KindOf(key) {
 	case keyFiles, KindDoubt, KindMissingProgram:
 		return a.Reviewed || a.Points != nil || a.Program != ""
@@ -39,11 +32,11 @@ func (f Facts) HasAnswer(key string) bool {
 func (f Facts) keys() []string { return slices.Concat([]string{keyFiles}, f.Entries, f.SheetEntries) }
 
 // unanswered returns the value of [Facts.Unanswered] for a new decision about the student id, who had the given facts.
-// The argument set is what the decision sets. Earlier answers last while the files and the score are the same.
+// The argument set is what the decision sets. Earlier answers last while the facts are the same.
 func (s State) unanswered(id string, facts Facts, set Adjustment) (keys []string) {
 	earlier := s.Commands[id].Facts
 	for _, key := range facts.keys() {
-		isSame := earlier.Files == facts.Files && (key == keyFiles || earlier.Score == facts.Score)
+		isSame := earlier.isStillTrue(facts) || key == keyFiles && earlier.Files == facts.Files
 		wasAnswered := isSame && earlier.HasAnswer(key)
 		if !set.answers(key) && !wasAnswered {
 			keys = lists.AppendNew(keys, key)

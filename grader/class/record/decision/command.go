@@ -3,6 +3,8 @@ package decision
 import (
 	"cmp"
 	"path"
+
+	"isrgrade/grader/class/record/students"
 )
 
 // This file has the methods of a record in [State.Commands], which stands for all of a student's calls of
@@ -32,8 +34,19 @@ func (a Adjustment) SetsScore() bool { return a.Points != nil || a.Deduct != nil
 // RemovesDeduction reports whether a has a deduction of 0.
 func (a Adjustment) RemovesDeduction() bool { return a.Deduct != nil && *a.Deduct == 0 }
 
-// with returns r updated by the record of one "isrgrade decide" call. The values that the call does not set are kept.
+// with returns r updated by the record of one "isrgrade decide" call. The values that the call does not set are kept,
+// each with the facts that it was set for, unless the call accepts them.
 func (r Record) with(next Record) Record {
+	if r.Exists() && r.Facts.ChangesTo(next.Facts).Any() {
+		r.ScoreSeen = cmp.Or(r.ScoreSeen, new(r.Facts))
+		r.LateSeen = cmp.Or(r.LateSeen, new(r.Facts))
+	}
+	if set := next.Adjustment; set.Reviewed || set.SetsScore() || !r.Exists() {
+		r.ScoreSeen = next.ScoreSeen
+	}
+	if set := next.Adjustment; set.Reviewed || set.Late != nil || r.Adjustment.Late == nil {
+		r.LateSeen = next.LateSeen
+	}
 	r.Student = next.Student
 	r.Facts = next.Facts
 	r.Pending = next.Pending
@@ -43,6 +56,26 @@ func (r Record) with(next Record) Record {
 		r.Adjustment.Note = ""
 	}
 	return r
+}
+
+// withFacts returns the record with each of its sets of facts updated.
+func (r Record) withFacts(update func(Facts) Facts) Record {
+	r.Facts = update(r.Facts)
+	if r.ScoreSeen != nil {
+		r.ScoreSeen = new(update(*r.ScoreSeen))
+	}
+	if r.LateSeen != nil {
+		r.LateSeen = new(update(*r.LateSeen))
+	}
+	return r
+}
+
+// factsRecord returns the record that stores the facts of a current command in the log.
+func (r Record) factsRecord(stamp Stamp) Record {
+	return Record{
+		Kind: CommandFacts, Student: students.Student{ID: r.Student.ID}, Pending: r.Pending, Stamp: stamp,
+		Facts: r.Facts, ScoreSeen: r.ScoreSeen, LateSeen: r.LateSeen,
+	}
 }
 
 // As returns the record that stores a current command in the log.

@@ -117,7 +117,7 @@ func TestTheEntryForAMissingSubmissionEndsWhenWorkArrivesUnderAnotherID(t *testi
 
 func TestANewDigestAddsNoRecordForAStudentWithoutDecisions(t *testing.T) {
 	store := Store{Shown: map[string]Facts{}}.Clone()
-	if store.UpdateDigest("ada", "2", Stamp{}); store.Log != nil {
+	if store.UpdateDigest(students.Student{ID: "ada"}, "2", Stamp{}); store.Log != nil {
 		t.Errorf("the log has %+v", store.Log)
 	}
 }

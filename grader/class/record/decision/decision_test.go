@@ -108,16 +108,13 @@ func TestADecisionAppliesAndIsListedIfItsFactsChange(t *testing.T) {
 			Decision{Deduct: points("5"), Now: with(func(f *Facts) { f.Score = "judge_error" })},
 			"", "the grader now fails on it"},
 		{"an extension is news", Decision{Now: with(func(f *Facts) { f.Late = late.By(0) })},
-			"flaky", "the work is no longer late"},
+			"", "the work is no longer late"},
 		{"so is an entry that has ended", Decision{Now: with(func(f *Facts) { f.Entries = nil })},
 			"flaky late", `the entry "flaky" no longer applies`},
 		{"the choice of a program expects a change", Decision{Pending: true, Now: resubmitted}, "flaky late", ""},
 	} {
 		test.decision.Seen = seen
-		outcome, listed := test.decision.Evaluate(), ""
-		for _, entry := range outcome.Listed {
-			listed += entry.Text
-		}
+		outcome, listed := test.decision.Evaluate(), test.decision.Outdated()
 		if strings.Join(outcome.Settled, " ") != test.settled || !strings.Contains(listed, test.listed) ||
 			(listed == "") != (test.listed == "") {
 			t.Errorf("%s: it settles %q, and it lists %q", test.rule, outcome.Settled, listed)

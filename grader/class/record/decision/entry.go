@@ -103,8 +103,5 @@ const (
 	KeyNotInSheet      = string(KindNotInSheet)
 	KeyDetail          = ": " // not a key, but the separator between an entry's Kind and Detail in a key
 
-	KeyLateOfOtherFiles   = KeyLate + KeyDetail + "set for other files"
-	KeyStaleDeduction     = KeyLate + KeyDetail + "stale deduction"
-	KeyStaleAcceptance    = KeyLate + KeyDetail + "stale acceptance"
-	KeyReplacedByLateWork = KeyLate + KeyDetail + "replaced a version"
+	KeyZeroByRule = KeyLate + KeyDetail + "replaced a version"
 )

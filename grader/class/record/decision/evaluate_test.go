@@ -43,7 +43,7 @@ func TestWhatMakesADecisionOutdated(t *testing.T) {
 		t.Run(test.name, func(t *testing.T) {
 			d := unchangedDecision()
 			test.change(&d)
-			if got := d.outdated().Advice; got != test.want {
+			if got := d.Differences(); got != test.want {
 				t.Errorf("advice: got %q, want %q", got, test.want)
 			}
 		})

@@ -1,6 +1,8 @@
 package decision
 
 import (
+	"cmp"
+
 	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/result"
@@ -51,10 +53,20 @@ func (a Adjustment) final(earned, measured result.Points, delay late.Duration, t
 	default:
 		t.deduct(assessment.LateDeduction, rule.Deduct*result.Points(rule.Periods(delay)), total)
 	}
+	if measured == 0 { // The rule has had nothing to take.
+		t.steps = nil
+	}
 	if a.Points != nil {
 		t.moveTo(assessment.SetByHand, a.In(terms.Total).Number(), 0)
 	} else {
 		t.deduct(assessment.Deduction, a.Number(), a.OutOf.Max())
 	}
 	return t
+}
+
+// FinalScore returns the score that work with the given facts gets with the adjustment. The argument measured is its
+// measured score, in points of the total.
+func (a Adjustment) FinalScore(facts Facts, measured result.Points, terms Terms) result.Points {
+	earned, _ := facts.measured()
+	return a.final(earned, measured, *cmp.Or(a.Late, &facts.Late.Min), terms).score
 }

@@ -56,63 +56,9 @@ func TestTheStepsToTheFinalScore(t *testing.T) {
 	}
 }
 
-func TestWhichDecisionsLatenessPutsInDoubt(t *testing.T) {
-	facts := func(files string, l late.Lateness, hasRule bool) Facts {
-		return Facts{Files: files, Late: l, HasRule: hasRule}
-	}
-	hour, day, onTime := late.By(late.Hour), late.By(late.Day), late.By(0)
-	deduct, excuse := deductionOf(100, 2000), Adjustment{Late: new(late.Duration(0))}
-	var none Adjustment
-	unanswered := Facts{Files: "a", Unanswered: []string{KeyLateOfOtherFiles, KeyStaleDeduction}}
-	for name, test := range map[string]struct {
-		set       Adjustment
-		seen, now Facts
-		want      string
-	}{
-		"the work is later":        {deduct, facts("a", hour, false), facts("b", day, false), KeyStaleDeduction},
-		"there is no deduction":    {Adjustment{}, facts("a", hour, false), facts("b", day, false), ""},
-		"the work is less late":    {deduct, facts("a", day, false), facts("a", hour, false), ""},
-		"it was for punctual work": {deduct, facts("a", onTime, false), facts("b", day, false), ""},
-		"another route is more exact": {deduct, facts("a", late.FromWorksheet("1 day"), false),
-			facts("a", late.By(88800), false), ""},
-		"new files on Canvas": {deduct, facts("a", late.Marked(), false), facts("b", late.Marked(), false),
-			KeyStaleDeduction},
-		"the same files on Canvas": {deduct, facts("a", late.Marked(), false),
-			facts("a", late.Marked(), false), ""},
-		"it is older than the rule":     {deduct, facts("a", hour, false), facts("a", hour, true), KeyStaleDeduction},
-		"older, but for punctual work":  {deduct, facts("a", onTime, false), facts("b", hour, true), ""},
-		"it was made under the rule":    {deduct, facts("a", hour, true), facts("b", day, true), ""},
-		"an acceptance before the rule": {none, facts("a", hour, false), facts("a", hour, true), KeyStaleAcceptance},
-		"one of punctual work":          {Adjustment{}, facts("a", onTime, false), facts("b", hour, true), ""},
-		"one under the rule":            {Adjustment{}, facts("a", hour, true), facts("a", hour, true), ""},
-		"an excuse before the rule":     {excuse, facts("a", hour, false), facts("a", hour, true), ""},
-		"another command came between":  {deduct, unanswered, facts("a", hour, false), KeyStaleDeduction},
-		"an excuse, and new files":      {excuse, facts("a", hour, true), facts("b", day, true), KeyLateOfOtherFiles},
-		"an excuse, and the same files": {excuse, facts("a", hour, true), facts("a", day, true), ""},
-		"an excuse, and no files":       {excuse, facts("a", hour, true), Facts{}, ""},
-		"an excuse, and a deduction":    {excuse, unanswered, facts("a", hour, true), KeyLateOfOtherFiles},
-	} {
-		got := lateDoubts(test.set, test.seen, test.now)
-		if !slices.Equal(got, slices.DeleteFunc([]string{test.want}, isEmpty)) {
-			t.Errorf("%s: got %q, want %q", name, got, test.want)
-		}
-	}
-}
-
-func TestAnExtensionListsADeductionThatIsOlderThanTheRule(t *testing.T) {
-	for hadRule, want := range map[bool]string{false: "the work is no longer late", true: ""} {
-		d := Decision{Deduct: new(result.Points(200))}
-		d.Seen = Facts{Files: "a", Late: late.By(late.Hour), HasRule: hadRule}
-		d.Now = Facts{Files: "a", Late: late.By(0), HasRule: true}
-		if got := d.outdated().Advice; got != want {
-			t.Errorf("with a rule at the time (%t): got %q, want %q", hadRule, got, want)
-		}
-	}
-}
-
 func TestWhichWorkBecomesAnEarlierVersion(t *testing.T) {
 	hour, day := late.By(late.Hour), late.By(late.Day)
-	replaced := []Version{{Earned: 9000, Late: hour}}
+	replaced := []Version{{Files: "a", Earned: 9000, Late: hour}}
 	for name, test := range map[string]struct {
 		now     Facts
 		decided *late.Duration
@@ -122,7 +68,7 @@ func TestWhichWorkBecomesAnEarlierVersion(t *testing.T) {
 		"the same files, later": {Facts{Files: "a", Upload: "2", Late: day}, nil, replaced},
 		"an earlier due date":   {Facts{Files: "a", Upload: "1", Late: day}, nil, nil},
 		"it was excused": {Facts{Files: "b"}, new(late.Duration(0)),
-			[]Version{{Earned: 9000, Late: late.By(0)}}},
+			[]Version{{Files: "a", Earned: 9000, Late: late.By(0)}}},
 	} {
 		last := Facts{Files: "a", Score: "90", Upload: "1", Late: hour}
 		commands := map[string]Record{"ada": {Adjustment: Adjustment{Late: test.decided}, Facts: last}}

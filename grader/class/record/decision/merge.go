@@ -41,18 +41,8 @@ func (s *Store) MergeCommands(source Source, present []students.Student, stamp S
 			owners[r.Identity()] = id
 		}
 	}
-	recorded := map[string]Override{}
-	maps.Copy(recorded, source.Store.Overrides)
-	maps.Copy(recorded, s.Overrides)
-	s.Overrides = recorded
-	versions := map[string][]Version{}
-	maps.Copy(versions, s.Versions)
-	for id, theirs := range source.Store.Versions {
-		if len(theirs) > len(versions[id]) {
-			versions[id] = theirs
-		}
-	}
-	s.Versions = versions
+	s.Overrides = merged(s.Overrides, source.Store.Overrides, func(_, _ Override) bool { return false })
+	s.mergeObservations(source.Store)
 	directory := students.NewDirectory(present)
 	for _, id := range slices.Sorted(maps.Keys(source.Store.History)) {
 		theirs := source.Store.History[id]

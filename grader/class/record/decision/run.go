@@ -81,7 +81,7 @@ func (s Store) commandRecords(run Snapshot, current map[string]Facts) []Record {
 		if c.Pending && c.Adjustment.Program == run.Programs[id] {
 			c.Facts, c.Pending = c.Facts.WithProgram(now), false
 		}
-		c.Facts = c.Facts.WithKnownStatus(now.Status)
+		c = c.withFacts(func(f Facts) Facts { return f.WithKnownStatus(now.Status) })
 		c.Facts = c.Facts.withNewSettings(c.Adjustment, run.Rescored[id], now)
 		if encoded(c) != encoded(s.Commands[id]) {
 			records = append(records, c.factsRecord(run.Stamp))

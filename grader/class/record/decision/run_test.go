@@ -36,7 +36,7 @@ func TestDecisionsFollowADigestThatAnUpgradeChanges(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			f := folderAfter(test.history...)
-			f.UpdateDigest("ada", "new", Stamp{})
+			f.UpdateDigest(students.Student{ID: "ada"}, "new", Stamp{})
 			if got := f.Commands["ada"].Facts.Files; got != test.want {
 				t.Errorf("files of the command: got %q, want %q", got, test.want)
 			}

@@ -195,7 +195,7 @@ func (s Sheets) entriesAfterRoster(matched, rows uploaded.Rows) []Entry {
 func (s Sheets) afterRun(last, now map[string]Facts) Sheets {
 	s.Statuses = maps.Clone(s.Statuses)
 	maps.DeleteFunc(s.Statuses, func(id string, _ Status) bool {
-		return !now[id].agreesWith(last[id].Status) || now[id].Files == "" && last[id].Files != ""
+		return !now[id].agreesWith(last[id].Status) || now[id].Files != last[id].Files && last[id].Files != ""
 	})
 	s.SheetEntries = slices.DeleteFunc(slices.Clone(s.SheetEntries), func(entry Entry) bool {
 		was, is := last[entry.ID], now[entry.ID]

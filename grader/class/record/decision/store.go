@@ -22,7 +22,11 @@ type Store struct {
 	Arrived Arrivals         `json:"arrived,omitempty"`
 	// Versions holds the work that each student has replaced, the earliest first.
 	Versions map[string][]Version `json:"versions,omitempty"`
-	Log      []Record             `json:"log,omitempty"`
+	// Standings holds each person's last score that was not held, by an element of [students.Student.People].
+	Standings map[string]Standing `json:"standings"`
+	// Cells holds the cells for lateness that the instructor's own rosters last had, by the id of their row.
+	Cells map[string]Cell `json:"late_cells"`
+	Log   []Record        `json:"log,omitempty"`
 	// Refused holds the work that refused batches have seen, until it is graded or gone.
 	Refused []Work `json:"refused,omitempty"`
 	// Overrides holds those that the folder, or one that was merged into it, has converted to commands.
@@ -140,7 +144,7 @@ func (s Store) CommandFacts(id string, shown Facts, set Adjustment, undoes bool)
 	}
 	for _, row := range s.Rows {
 		// Points in place of the late rule say what the same files are worth, whenever they were handed in.
-		replacesRule := set.Points != nil && facts.HasRule && facts.Late.IsLate() && row.Submission.HadSameFiles
+		replacesRule := set.Points != nil && facts.Rule != nil && facts.Late.IsLate() && row.Submission.HadSameFiles
 		if (accepts || replacesRule) && row.ID == id && row.Submission.IsNewer {
 			facts.SheetEntries = lists.AppendNew(facts.SheetEntries, ResubmissionKey(row))
 		}
@@ -152,11 +156,6 @@ func (s Store) CommandFacts(id string, shown Facts, set Adjustment, undoes bool)
 	})
 	facts.SheetEntries = lists.AppendNew(facts.SheetEntries, old.SheetEntries...)
 	facts.Unanswered = lists.AppendNew(s.unanswered(id, facts, set), unlisted...)
-	for _, key := range lateDoubts(s.Commands[id].Adjustment, s.Commands[id].Facts, facts) {
-		if !undoes && !set.answers(key) {
-			facts.Unanswered = lists.AppendNew(facts.Unanswered, key)
-		}
-	}
 	if undoesPoints {
 		return facts.withoutAnswers(set)
 	}
@@ -185,24 +184,6 @@ func (s *Store) UpdateIDs(present []students.Student, stamp Stamp) {
 			s.Add(Record{Kind: Moved, Student: students.Student{ID: next}, FormerID: id, Stamp: stamp})
 		}
 	}
-}
-
-// UpdateDigest replaces the digest of a student's files in the stored facts. It is called when the files are unchanged but their
-// digest is not, because the digest also depends on the release of isrgrade and on the program that a decision chooses. Without
-// it, the student's decisions would be listed as outdated.
-func (s *Store) UpdateDigest(id, digest string, stamp Stamp) {
-	shown := s.Shown[id]
-	old := shown.Files
-	shown.Files = digest
-	s.Shown[id] = shown
-	if c, found := s.Commands[id]; found && c.Facts.Files == old {
-		c.Facts.Files = digest
-		s.Add(c.factsRecord(stamp))
-	}
-}
-
-func (r Record) factsRecord(stamp Stamp) Record {
-	return Record{Kind: CommandFacts, Student: students.Student{ID: r.Student.ID}, Facts: r.Facts, Pending: r.Pending, Stamp: stamp}
 }
 
 // encoded returns the JSON encoding of a value. Comparing encodings finds only the differences that would be stored. For

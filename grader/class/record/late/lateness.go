@@ -15,7 +15,8 @@ type Lateness struct {
 	// IsOfGroup is set if the range comes from the different due dates of a group's members.
 	IsOfGroup bool `json:"group,omitempty"`
 	// Words is what the source says about the work, if that cannot be read as a time. It may say that it does not know.
-	Words string `json:"words,omitempty"`
+	Words  string `json:"words,omitempty"`
+	Source Source `json:"source,omitempty"`
 	// Due and HandedIn are the student's due date and the time of the work, in Unix time; 0 if unknown.
 	Due      int64 `json:"due,omitempty"`
 	HandedIn int64 `json:"handed_in,omitempty"`
@@ -24,6 +25,16 @@ type Lateness struct {
 	// HasPenalty is set if the platform is known to deduct points for late work itself.
 	HasPenalty bool `json:"penalty,omitempty"`
 }
+
+// A Source says who has stated a lateness. The zero value stands for a platform.
+type Source string
+
+// These sources are the instructor's.
+const (
+	OwnRoster   Source = "roster"       // a cell of the instructor's own roster
+	EarlierCell Source = "earlier cell" // such a cell that was there before the present files; the lateness is unknown
+	WholeClass  Source = "class"        // "isrgrade decide --late 0" without an id
+)
 
 // By returns an exact lateness. Work that is late by 0 is on time.
 func By(d Duration) Lateness { return Lateness{IsKnown: true, Min: d, Max: d} }
@@ -61,6 +72,17 @@ func (l Lateness) IsOnTime() bool { return l.IsKnown && l.Max == 0 }
 // IsExact reports whether the lateness is known to the second.
 func (l Lateness) IsExact() bool { return l.IsKnown && l.Min == l.Max }
 
+// Latest returns how late the work may be at most.
+func (l Lateness) Latest() Duration {
+	if !l.IsKnown {
+		return Forever
+	}
+	return l.Max
+}
+
+// MayBeLate reports whether a source marks the work as possibly late, or cannot be read for it.
+func (l Lateness) MayBeLate() bool { return l.IsStated() && !l.IsOnTime() }
+
 // IsLaterThan reports whether l is certainly more than other.
 func (l Lateness) IsLaterThan(other Lateness) bool { return other.IsKnown && l.Min > other.Max }
 
@@ -69,13 +91,14 @@ func (l Lateness) Contradicts(other Lateness) bool {
 	return l.IsLaterThan(other) || other.IsLaterThan(l)
 }
 
-// With returns the lateness of a group's work, given that of a further member.
+// With returns the lateness of a group's work, given that of a further member. It is unknown if it cannot be read for
+// one of them.
 func (l Lateness) With(member Lateness) Lateness {
-	if !l.IsKnown {
-		return cmp.Or(member, l)
-	}
-	if !member.IsKnown {
+	switch {
+	case !member.IsStated(), l.IsStated() && !l.IsKnown:
 		return l
+	case !l.IsStated(), !member.IsKnown:
+		return member
 	}
 	if l.Due != member.Due {
 		l.Due = 0

@@ -25,3 +25,27 @@ func (r Rule) CostsTheSame(a, b Duration) bool {
 	}
 	return r.Deduct == 0 || r.Periods(a) == r.Periods(b)
 }
+
+// InPercent returns the same rule with a percentage, which does not depend on the assignment's total. It returns nil
+// for nil.
+func (r *Rule) InPercent(total result.Total) *Rule {
+	if r == nil || r.IsPercent {
+		return r
+	}
+	converted := *r
+	converted.Deduct = result.Scale(r.Deduct, total.Max(), result.Hundred)
+	converted.IsPercent = true
+	return &converted
+}
+
+// Takes returns the percentage of all points that work loses if it is late by d. The receiver must come from
+// [Rule.InPercent]. If it is nil, lateness costs nothing.
+func (r *Rule) Takes(d Duration) result.Points {
+	switch {
+	case r == nil:
+		return 0
+	case r.IsTooLate(d):
+		return result.Hundred
+	}
+	return min(result.Hundred, r.Deduct*result.Points(r.Periods(d)))
+}

@@ -28,3 +28,13 @@ func FromOldRelease(sentence string) Lateness {
 	}
 	return FromWorksheet(sentence) // It may be in any language of Moodle.
 }
+
+// UnmarshalJSON also takes the true with which release 3.1.0 noted that a decision was made under some rule. That
+// leaves the zero value, which the reader of the output folder must replace.
+func (r *Rule) UnmarshalJSON(text []byte) error {
+	type plain Rule
+	if string(text) == "true" {
+		return nil
+	}
+	return json.Unmarshal(text, (*plain)(r))
+}

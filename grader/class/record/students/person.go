@@ -49,3 +49,7 @@ func (p Person) Label() string {
 	}
 	return label
 }
+
+// IsMostOfClass reports whether so many students lack a submission that only a part of the class may have been graded.
+// One or two are no evidence of that.
+func IsMostOfClass(missing, all int) bool { return missing > 2 && 2*missing > all }

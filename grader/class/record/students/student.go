@@ -5,7 +5,9 @@ package students
 
 import (
 	"cmp"
+	"path"
 	"slices"
+	"strconv"
 	"strings"
 
 	"isrgrade/grader/class/record/late"
@@ -32,6 +34,8 @@ type Student struct {
 	Aliases []string      `json:"aliases,omitempty"`  // the platform's other names for the student
 	LeftOut []string      `json:"left_out,omitempty"` // the uploads that a later upload of the same file has replaced
 	Late    late.Lateness `json:"late,omitzero"`
+	// RosterIDs are the ids of the authors' rows in the roster, once that has been joined with the submissions.
+	RosterIDs []string `json:"-"`
 	// Choice names the program that the instructor wants graded; "" lets isrgrade choose.
 	Choice     string                `json:"choice,omitempty"`
 	SingleFile string                `json:"file,omitempty"`    // the file's name, if only one was handed in
@@ -48,6 +52,24 @@ func (s Student) MemberIDs() []string {
 		ids = append(ids, cmp.Or(member.ID, member.Email, member.Name))
 	}
 	return ids
+}
+
+// People returns the sorted ids of a group's members, or else the id of the submission. Unlike the latter, such an id
+// stays the same when the person changes group.
+func (s Student) People() []string {
+	if len(s.Members) == 0 {
+		return []string{s.ID}
+	}
+	return slices.Sorted(slices.Values(s.MemberIDs()))
+}
+
+// UploadName returns what tells the upload from another one of the same files. Canvas numbers the files, and
+// Gradescope the folders. With any other download, all uploads have the same name.
+func (s Student) UploadName() string {
+	if name := path.Base(s.Program); s.Version.Upload == 0 && strings.HasPrefix(name, "submission_") {
+		return name
+	}
+	return strconv.FormatInt(s.Version.Upload, 10)
 }
 
 // IsAbsent reports whether the student has no submission.

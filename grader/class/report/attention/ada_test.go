@@ -7,6 +7,7 @@ import (
 	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/record/uploaded"
+	"isrgrade/grader/class/review/hold"
 	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/result"
 )
@@ -45,7 +46,7 @@ func (a adasRecord) build() StudentRecord {
 	}
 	r := StudentRecord{
 		ID: "ada", Result: a.summary(), Rows: uploaded.Rows{row}, Entries: a.entries,
-		Missing: a.missing, Ungraded: a.ungraded, UnusedDecision: a.unusedDecision,
+		Missing: a.missing, Ungraded: a.ungraded, UnusedDecision: a.unusedDecision, Notices: new(hold.Notices),
 	}
 	if a.late {
 		r.Status.Late = late.FromCell("late")
@@ -54,6 +55,10 @@ func (a adasRecord) build() StudentRecord {
 		r.Decision = &decision.Decision{
 			Seen: *a.seen, Now: *a.now, CanUndo: true, ChoosesProgram: a.choosesProgram,
 		}
+		r.Facts = *a.now
+	}
+	if a.seen != nil && a.pointsSet {
+		r.Decision.Points = new(80 * point)
 	}
 	return r
 }
@@ -83,7 +88,7 @@ func (a adasRecord) summary() *summary.Summary {
 
 // hasQuestion reports whether one of the questions about Ada fits.
 func (a adasRecord) hasQuestion(fits func(Question) bool) bool {
-	return slices.ContainsFunc(Conclude(a.build()).Questions, fits)
+	return slices.ContainsFunc(Questions(a.build().Record), fits)
 }
 
 func withFiles(digest string) *decision.Facts { return &decision.Facts{Files: digest} }

@@ -3,6 +3,7 @@ package attention
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"isrgrade/grader/internal/wording"
 )
@@ -68,9 +69,9 @@ func (a Attention) ByStudent() Attention {
 			main.Also += wording.JoinWith(": ", "also", concern.Title, e.Reason) + "\n"
 			main.NotDismissible = main.NotDismissible && e.NotDismissible
 			main.NeedsLateness = main.NeedsLateness || e.NeedsLateness
-			main.CanExcuse = main.CanExcuse || e.CanExcuse
-			main.EarlierScore = cmp.Or(main.EarlierScore, e.EarlierScore)
-			main.NewDeduction = cmp.Or(main.NewDeduction, e.NewDeduction)
+			main.HasOwnChoices = main.HasOwnChoices || e.HasOwnChoices
+			main.Options = slices.Concat(main.Options, e.Options)
+			main.ScoreIfUndone = cmp.Or(main.ScoreIfUndone, e.ScoreIfUndone)
 			main.Offer = cmp.Or(main.Offer, e.Offer)
 			main.CanUndo, main.CanDeduct, main.CanZero = main.CanUndo || e.CanUndo, main.CanDeduct || e.CanDeduct, main.CanZero || e.CanZero
 		}

@@ -2,9 +2,8 @@
 // grades. Most entries are about one student, such as a zero or late work. A decision about that student "settles" the
 // entries that were on the list when it was made, which removes them. The package does no I/O.
 //
-// [IndexOf] and [summary.Of] take the input from a stored run and its results. [Records] gathers the facts about each
-// student, and [Conclude] says what follows from them. The terminal, the class page, "grades fill" and "grades verify"
-// present those conclusions.
+// [IndexOf] takes the input from a stored run, and [Questions] returns the entries of one student. Package hold decides
+// which of them hold the score. The terminal, the class page, "grades fill" and "grades verify" present the list.
 package attention
 
 import (
@@ -26,6 +25,14 @@ type Concern struct {
 	Entries []AttentionEntry
 }
 
+// Count returns the number of entries, in which one about several students counts for each.
+func (c Concern) Count() (count int) {
+	for _, e := range c.Entries {
+		count += max(1, len(e.Others))
+	}
+	return count
+}
+
 // An AttentionEntry is one student or submission under a Concern.
 type AttentionEntry struct {
 	ID   string // the id of the submission or student; "" if the entry is not about a single one
@@ -44,9 +51,11 @@ type AttentionEntry struct {
 	CanDeduct, CanZero bool
 	Score              string // the final score, which accepting keeps; "" if there is none
 	Offer              PointsOffer
-	// These are for late work that is held. EarlierScore is a value for --points, and NewDeduction one for --deduct.
-	NeedsLateness, CanExcuse   bool
-	EarlierScore, NewDeduction string
+	ScoreIfUndone      string // the final score without the decision, if CanUndo is set and that is known
+	Options            []Option
+	// NeedsLateness is set if accepting would not end the hold, and HasOwnChoices if it would cost an earlier score.
+	NeedsLateness, HasOwnChoices bool
+	Others                       []string // the ids of the students, if the entry is about several
 	// WhyHeld is set if the entry is part of a [Hold]. It is Reason in a form that needs no title.
 	WhyHeld string
 	Folder  string // see [Hold.Folder]
@@ -78,9 +87,9 @@ func AfterFilling(class Index) Attention { return needsAttention(class, true /* 
 func needsAttention(class Index, isFilling bool) Attention {
 	byKind := map[Kind][]AttentionEntry{}
 	var withoutRow []AttentionEntry
-	records := Records(class)
+	records := class.Records()
 	for _, r := range records {
-		for _, q := range Conclude(*r).Questions {
+		for _, q := range Questions(*r) {
 			if q.key == decision.KeyNotInSheet {
 				withoutRow = append(withoutRow, q.AttentionEntry)
 			} else {
@@ -92,6 +101,7 @@ func needsAttention(class Index, isFilling bool) Attention {
 		doubtZeros(byKind, records, len(class.Notices.WithoutResult))
 	}
 	byKind[notInSheet] = append(byKind[notInSheet], class.joinNotInSheet(withoutRow)...)
+	byKind[unmentioned] = joinUnmentioned(byKind[unmentioned])
 	byKind[toUpload] = class.uploadReminder(isFilling)
 	ofClass := classEntries(class)
 	var list Attention

@@ -8,6 +8,7 @@ import (
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/review/hold"
 	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/result"
 )
@@ -38,7 +39,7 @@ func classWith(changes ...change) Index {
 	class := Index{
 		Summaries: []summary.Summary{{ID: "ada", Name: "Ada", Program: "ada.py", Verdict: result.WrongAnswer, Score: 80 * point, MaxScore: 100 * point}},
 		Roster:    &students.RosterGaps{},
-		Notices:   Notices{Decisions: map[string]decision.Decision{}},
+		Notices:   hold.Notices{Decisions: map[string]decision.Decision{}},
 	}
 	for _, apply := range changes {
 		apply(&class, &class.Summaries[0])

@@ -24,6 +24,10 @@ func (d Decide) String() string {
 	if len(d.IDs) == 0 {
 		return ""
 	}
+	return d.line()
+}
+
+func (d Decide) line() string {
 	flags := suggest.Quoted(strings.Join(d.Flags, " "))
 	words := slices.Concat([]string{cmp.Or(d.Out, "OUTPUT_FOLDER")}, d.IDs)
 	format, args := "decide %s %s", []any{words, flags}
@@ -56,12 +60,12 @@ type Choice struct{ Text, Command string }
 
 // Choices returns what the instructor can do about the concern's entries, in the output folder out.
 func (c Concern) Choices(out string) (all []Choice) {
-	all = slices.Concat(c.arrivedWorkChoices(out), c.lateChoices(out))
+	all = slices.Concat(c.arrivedWorkChoices(out), c.optionChoices(out))
 	offersPointsFirst := c.idsWhere(func(e AttentionEntry) bool { return e.Offer.IsFirst }) != nil
 	if offersPointsFirst {
 		all = append(all, c.pointsChoice(out, "to")...)
 	}
-	all = append(all, c.countChoices(out)...)
+	all = append(all, c.ownAcceptChoices(out)...)
 	all = append(all, c.acceptChoices(out)...)
 	// Points or a deduction for an unmatched submission would reach no student.
 	if c.idsWhere(func(e AttentionEntry) bool { return e.Kind == mayBeStudents }) != nil {
@@ -80,11 +84,7 @@ func (c Concern) Choices(out string) (all []Choice) {
 		text := "or add --zero-missing to " + c.gradesCommand() + ", to give 0 to " + strings.Join(absent, ", ")
 		all = append(all, Choice{Text: text + "; an empty grade may be left out of the course total"})
 	}
-	canUndo := func(e AttentionEntry) bool { return e.CanUndo && !e.HidesWork && !c.isHeldByRule(e.ID) }
-	if decided := c.idsWhere(canUndo); decided != nil {
-		const text = "or, to remove the whole decision, with any points or deduction:"
-		all = append(all, Choice{text, DecideCommand(out, "--undo", decided...)})
-	}
+	all = append(all, c.undoChoices(out)...)
 	if at := slices.IndexFunc(c.Entries, func(e AttentionEntry) bool { return e.WithoutHidden != "" }); at >= 0 {
 		all = append(all, hiddenCaseChoices(c.Entries[at].WithoutHidden, c.Entries[at].ConfigFile)...)
 	}
@@ -99,11 +99,30 @@ func (c Concern) gradesCommand() string {
 	return "grades fill"
 }
 
-// countChoices says how to make each of a student's submissions count. One command for all of them would choose none.
-func (c Concern) countChoices(out string) (all []Choice) {
+// undoChoices says how to remove the decisions that the entries are about. Students share a command only if it gives
+// them the same score.
+func (c Concern) undoChoices(out string) (all []Choice) {
+	entries := lists.Filter(c.Entries, func(e AttentionEntry) bool { return e.CanUndo && !e.HidesWork })
+	for _, group := range groupBy(entries, func(e AttentionEntry) string { return "of " + e.ScoreIfUndone }) {
+		text := "or, to remove the whole decision, with any points or deduction"
+		if score := group[0].ScoreIfUndone; score != "" {
+			text += ", which gives " + score
+		}
+		ids := Concern{Entries: group}.idsWhere(func(AttentionEntry) bool { return true })
+		all = append(all, Choice{text + ":", DecideCommand(out, "--undo", ids...)})
+	}
+	return all
+}
+
+// ownAcceptChoices says how to accept each entry that must not be accepted along with others. One command for all of a
+// student's submissions would choose none, and one for several students may cost one of them an earlier score.
+func (c Concern) ownAcceptChoices(out string) (all []Choice) {
 	for _, e := range c.Entries {
-		if e.IsOneOfSeveral && e.Score != "" {
-			text := fmt.Sprintf("to count only %s, with a score of %s:", textfmt.Visible(e.ID), e.Score)
+		text := "to give " + e.Score + ":"
+		if e.IsOneOfSeveral {
+			text = fmt.Sprintf("to count only %s, with a score of %s:", textfmt.Visible(e.ID), e.Score)
+		}
+		if e.IsOneOfSeveral && e.Score != "" || e.HasOwnChoices && !e.NeedsLateness {
 			all = append(all, Choice{text, DecideCommand(out, "--accept", e.ID)})
 		}
 	}
@@ -115,7 +134,7 @@ func (c Concern) countChoices(out string) (all []Choice) {
 func (c Concern) acceptChoices(out string) []Choice {
 	hasOwnChoice := map[string]bool{}
 	for _, e := range c.Entries {
-		hasOwnChoice[e.ID] = hasOwnChoice[e.ID] || e.IsOneOfSeveral || e.NeedsLateness
+		hasOwnChoice[e.ID] = hasOwnChoice[e.ID] || e.IsOneOfSeveral || e.NeedsLateness || e.HasOwnChoices
 	}
 	c.Entries = lists.Filter(c.Entries, func(e AttentionEntry) bool { return !hasOwnChoice[e.ID] })
 	hiding := c.idsWhere(func(e AttentionEntry) bool { return e.HidesWork })

@@ -3,58 +3,43 @@ package attention
 import (
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/review/hold"
 	"isrgrade/grader/class/review/summary"
+	"isrgrade/grader/class/store/manifest"
 )
 
-// Index is the input for the page of a class.
+// Index is the input for the list, and for the page of a class.
 type Index struct {
-	Title     string
-	Date      string            // date of the grading; "" for none
-	Edition   int               // see [result.Identity.Edition]
-	Summaries []summary.Summary // in the order of the table
+	hold.Class // its summaries are in the order of the table
+	Title      string
+	Date       string // date of the grading; "" for none
+	Edition    int    // see [result.Identity.Edition]
 	// Page returns the path of a student's page, relative to the page of the class, or "" if the student
 	// has none. If Page is nil, there are no links.
 	Page func(summary.Summary) string
 	// Topic returns the topic of a mistake or rule, as "isrgrade mistakes" prints it, or else that of the stage, or "".
 	// If Topic is nil, the page does not group the faults.
 	Topic func(id, stage string) string
-	// Roster holds the mismatches between the list of enrolled students and the submissions. It may be
-	// nil.
-	Roster *students.RosterGaps
-	// OtherCases are the ids of the submissions that were graded on a different set of cases than the rest
-	// of the class.
-	OtherCases []string
-	Notices    Notices
 }
 
-// Notices holds what the instructor should know about a run, apart from its results.
-type Notices struct {
-	Warnings        []string          // problems with the cases
-	Rescored        []students.Person // submissions whose score changed because the settings did
-	UnusedDecisions []students.Person // students with a decision and no submission to apply it to
-	Ungraded        []students.Person // submissions without a current result
+// IndexOf returns the data from which the list "Needs your attention" is computed for a run. The caller must
+// add the summaries of the results.
+func IndexOf(m manifest.Manifest, store decision.Store, otherCases []string) Index {
+	index := Index{Class: hold.ClassOf(m, store), Title: m.Title, Date: m.Date, Edition: m.Edition}
+	index.OtherCases = otherCases
+	index.Notices.Settings = SettingsToCheck(m)
+	index.Notices.UnusedDecisions = unusedDecisions(m, store)
+	return index
+}
 
-	Settings          []string                     // warnings about settings that were dropped by accident or not read
-	ConfigFile        string                       // the name of the configuration file that was last used; "" if unknown
-	InSeveralSections []students.PersonSubmissions // students with different files in several sections of the course
-	Decisions         map[string]decision.Decision // the decisions, by id
-	Sheets            decision.Sheets              // what the grade sheets have shown
-	Members           map[string][]students.Member // the members of each group, by the id of its submission
-	Versions          map[string]students.Version  // by the id of a submission
-	WithoutResult     []string                     // the ids of the submissions in Ungraded, and of those in other shards
-	Entries           []decision.Entry             // entries without a result, such as a conflict of a merge
-
-	AcceptedTrack string // the instructor knows that most programs are for this other exercise
-
-	IsFromMoodle bool // whether the class comes from Moodle's web service, which needs no sheet or download
-
-	Folder  string                    // the folder or archive of submissions
-	Refused []decision.Work           // see [decision.Store]
-	Shown   map[string]decision.Facts // see [decision.Store]
-	Arrived decision.Arrivals
-	Earlier map[string][]decision.Version // see [decision.Store.Versions]
-	Terms   decision.Terms
-
-	SupersededBy       map[string]string             // by id; see [students.Student]
-	SecondRepositories map[string][]students.Student // see [students.SecondRepositories]
+// unusedDecisions returns the students whose decision changes a grade, but who have no result to apply it to.
+func unusedDecisions(m manifest.Manifest, store decision.Store) []students.Person {
+	var unused []students.Person
+	submitted, known := students.NewDirectory(m.Submissions), m.Directory(store)
+	for _, id := range decision.IDs(store.State) {
+		if set := store.Commands[id].Adjustment; set.ChangesGrade() && !submitted.Has(id) {
+			unused = append(unused, known.Person(id, set.In(m.Total).Describe()+", but there is no submission"))
+		}
+	}
+	return unused
 }

@@ -4,28 +4,13 @@ import (
 	"cmp"
 	"slices"
 
-	"isrgrade/grader/class/record/decision"
-	"isrgrade/grader/class/record/late"
-	"isrgrade/grader/class/record/uploaded"
+	"isrgrade/grader/class/review/hold"
 	"isrgrade/grader/result"
 )
-
-// A Conclusion is what follows from a [StudentRecord].
-type Conclusion struct {
-	Score *result.Points // the final score; nil if there is none
-	Hold  Hold           // nil if the score may be uploaded
-	// Displaces has the ids of all of the student's submissions, if the instructor has chosen this one among them.
-	Displaces []string
-	// Ungraded identifies the later work that was fetched or downloaded, but not graded.
-	Ungraded string
-	// Questions are those that no decision has settled, the most urgent first.
-	Questions []Question
-}
 
 // A Question is something that the instructor should check about one student.
 type Question struct {
 	AttentionEntry
-	topic topic
 	// key distinguishes the question from the student's others, and a decision records the keys that it settles. No
 	// decision can settle an empty key. Output folders store keys, so their text must not change.
 	key string
@@ -33,94 +18,62 @@ type Question struct {
 	isUnlisted bool
 }
 
-// Conclude returns a student's final score, whether it is held, and the open questions.
-func Conclude(r StudentRecord) Conclusion {
-	c := Conclusion{Ungraded: r.ungradedWork(), Displaces: r.displaces}
-	if r.Result != nil && r.Result.HasScore() {
-		c.Score = new(r.Result.Score)
+// Questions returns those about a student that no decision has settled, the most urgent first.
+func Questions(record hold.Record) (all []Question) {
+	if record.DisplacedBy != "" {
+		return nil
 	}
-	if r.displacedBy != "" {
-		return c
-	}
-	outcome := r.outcome()
+	r := StudentRecord{record}
+	settled, isHeld := r.Outcome().Settled, false
 	var asked []string
-	for _, q := range ask(r, allTopics()) {
-		holds := q.topic.holds != nil && q.topic.holds(r)
-		if q.key != "" && (slices.Contains(asked, q.key) || isClosed(q.key, holds, outcome)) {
+	for _, q := range ask(r, r.Hold(), allTopics()) {
+		holds := q.WhyHeld != ""
+		if !holds && q.key != "" && (slices.Contains(asked, q.key) || slices.Contains(settled, q.key)) {
 			continue
 		}
 		asked = append(asked, q.key) // the members of a group, or a roster and a sheet, may raise the same question
-		q = r.withChoices(q)
-		if holds {
-			q.WhyHeld = cmp.Or(q.topic.lead+q.Reason, q.topic.title)
-			q.NeedsDownload = q.topic.needsDownload && c.Score != nil && !r.Result.PointsSet
-			c.Hold = append(c.Hold, q.AttentionEntry)
-		}
-		q.IsOfHeld = c.Hold != nil // the topics about a missing submission follow all that hold
-		q.CanZero = q.CanZero && !q.IsOfHeld
+		isHeld = isHeld || holds
+		q.IsOfHeld = isHeld // the topics about a missing submission follow all that hold
+		q.CanZero = q.CanZero && !isHeld
 		if !q.isUnlisted {
-			c.Questions = append(c.Questions, q)
+			all = append(all, q)
 		}
-	}
-	return c
-}
-
-// isClosed reports whether a decision with the given outcome ends a question. One that holds needs an answer.
-func isClosed(key string, holds bool, outcome decision.Outcome) bool {
-	switch {
-	case decision.KindOf(key) == decision.KindSeveral:
-		return false // it depends on the decisions about all of the submissions, so [Records] has settled that
-	case key == decision.KeyStaleDeduction:
-		return false // it is asked only while the decision has no answer to it
-	case holds:
-		return slices.Contains(outcome.Answered, key)
-	}
-	return slices.Contains(outcome.Settled, key)
-}
-
-// ConcludeWith returns the conclusion about each student, by id, once a new sheet is read. The entries are all that the
-// sheet and the folders of submissions show of its students' other work. The sheet's lateness is given by id.
-func (class Index) ConcludeWith(
-	sheet []uploaded.Row, entries []decision.Entry, lateness map[string]late.Lateness,
-) Conclusions {
-	inSheet := map[string]bool{}
-	for _, row := range sheet {
-		inSheet[row.ID] = true
-	}
-	known := &class.Notices.Sheets
-	known.Rows = known.Rows.With(sheet)
-	for i, row := range known.Rows {
-		if inSheet[row.ID] { // only the caller can tell whether an acceptance still covers the cell
-			known.Rows[i].Accepted = nil
-		}
-	}
-	earlier := slices.DeleteFunc(slices.Clone(known.SheetEntries), func(e decision.Entry) bool { return inSheet[e.ID] })
-	known.SheetEntries = append(earlier, entries...)
-	class.Notices.Refused = nil
-	all := Conclusions{}
-	for _, r := range Records(class) {
-		if shown := lateness[r.ID]; shown.IsKnown {
-			r.see(decision.Status{Late: shown, Draft: r.Status.Draft})
-		}
-		all[r.ID] = Conclude(*r)
 	}
 	return all
 }
 
-// decision returns the student's decision, or the zero value.
-func (r StudentRecord) decision() decision.Decision {
-	return *cmp.Or(r.Decision, new(decision.Decision))
+// ask returns the questions of some topics. Those that hold the score come from the given reasons.
+func ask(r StudentRecord, reasons []hold.Reason, topics []topic) (all []Question) {
+	for _, t := range topics {
+		for _, reason := range reasons {
+			if Kind(reason.Kind) == t.kind {
+				all = append(all, t.explain(reason))
+			}
+		}
+		if t.ask == nil {
+			continue
+		}
+		for _, q := range t.ask(r) {
+			all = append(all, r.withChoices(q, t))
+		}
+	}
+	return all
 }
 
-func (r StudentRecord) outcome() decision.Outcome {
-	if r.Decision == nil {
-		return decision.Outcome{}
-	}
-	return r.Decision.Evaluate()
+// explain returns the question that a reason of the topic raises.
+func (t topic) explain(reason hold.Reason) Question {
+	r := StudentRecord{*reason.Record}
+	q := t.say(r, reason)
+	q.key = reason.Key
+	q = r.withChoices(q, t)
+	q.WhyHeld = cmp.Or(t.lead+q.Reason, t.title)
+	q.NeedsDownload = t.needsDownload && q.Score != "" && !r.Result.PointsSet
+	return q
 }
 
 // withChoices adds to a question what the instructor can do about it.
-func (r StudentRecord) withChoices(q Question) Question {
+func (r StudentRecord) withChoices(q Question, t topic) Question {
+	q.Kind = t.kind
 	isAboutDecision := q.Kind == outdated || q.Kind == missingProgram || q.Kind == unusedDecision
 	q.ID = r.ID
 	q.NotDismissible = q.key == ""
@@ -130,19 +83,22 @@ func (r StudentRecord) withChoices(q Question) Question {
 	}
 	q.Reason = result.WithAdvice(q.Problem, q.Advice)
 	q.CanUndo = isAboutDecision && r.Decision != nil && r.Decision.CanUndo
-	if q.topic.needsBatch {
-		q.Folder = r.folder
+	if q.CanUndo {
+		q.ScoreIfUndone = r.scoreWithoutDecision()
 	}
-	q.ConfigFile = r.configFile
-	q.IsFromMoodle = r.isFromMoodle
+	if t.needsBatch {
+		q.Folder = r.Notices.Folder
+	}
+	q.ConfigFile = r.Notices.ConfigFile
+	q.IsFromMoodle = r.Notices.IsFromMoodle
 	q.CanDeduct = q.Kind == lateWork && r.Result.Score > 0 && r.Result.GradedScore == nil
 	q.CanZero = q.CanZero || q.Kind == missing && r.Missing.Note == "" && r.WithoutZero == nil &&
-		r.Result == nil && r.GradeOnPlatform() == nil && !r.isHandedIn()
+		r.Result == nil && GradeOnPlatform(r.Record) == nil && !r.isHandedIn()
 	return q
 }
 
 // GradeOnPlatform returns the points that were last written or seen in the cell of a single student, or nil.
-func (r StudentRecord) GradeOnPlatform() *result.Points {
+func GradeOnPlatform(r hold.Record) *result.Points {
 	if len(r.Rows) != 1 || r.Rows[0].Grade == nil {
 		return nil
 	}

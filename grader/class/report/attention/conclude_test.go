@@ -51,12 +51,12 @@ func TestWhatHoldsAScore(t *testing.T) {
 			"a program of other files",
 			adasRecord{seen: withFiles("1"), now: withFiles("2"), choosesProgram: true}, outdated,
 		},
-		{"a deduction for other files", adasRecord{seen: withFiles("1"), now: withFiles("2")}, ""},
+		{"an acceptance of other files", adasRecord{seen: withFiles("1"), now: withFiles("2")}, ""},
 		{
 			"a deduction when the new files are not graded yet",
 			adasRecord{seen: withFiles("1"), now: withFiles("2"), noResult: true}, "",
 		},
-		{"points for removed files", adasRecord{seen: withFiles("1"), now: withFiles(""), pointsSet: true}, ""},
+		{"points for removed files", adasRecord{seen: withFiles("1"), now: withFiles(""), pointsSet: true}, outdated},
 		{
 			"points and new weights",
 			adasRecord{seen: withFiles("1"), now: &decision.Facts{Files: "1", Score: "5"}, pointsSet: true}, "",
@@ -66,7 +66,7 @@ func TestWhatHoldsAScore(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			var got Kind
-			if hold := Conclude(test.ada.build()).Hold; hold != nil {
+			if hold := Explain(test.ada.build().Hold()); hold != nil {
 				got = hold[0].Kind
 			}
 			if got != test.want {
@@ -96,7 +96,7 @@ func TestWhichHoldNeedsANewDownload(t *testing.T) {
 		{"a mere doubt", adasRecord{doubts: []result.Doubt{{Kind: result.DoubtUnused}}}, false},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			if got := (Attention{{Entries: Conclude(test.ada.build()).Hold}}).NeedsDownload(); got != test.want {
+			if got := (Attention{{Entries: Explain(test.ada.build().Hold())}}).NeedsDownload(); got != test.want {
 				t.Errorf("needs a download: got %t, want %t", got, test.want)
 			}
 		})
@@ -115,7 +115,7 @@ func TestWhetherAResultOutsideItsFolderHasAProgram(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			r := test.ada.build()
-			if got := r.hasProgram(); got != test.want {
+			if got := r.HasProgram(); got != test.want {
 				t.Errorf("has a program: got %t, want %t", got, test.want)
 			}
 		})

@@ -63,11 +63,11 @@ func TestADecisionSettlesOnlyWhatTheInstructorSaw(t *testing.T) {
 		{"An entry that appears later is listed.", given(crashes, accept("ada"), flaky), want("depends on chance | Ada")},
 		{"A later doubt is listed although another was accepted.",
 			given(doubt(result.DoubtUnused, "b.txt", ""), accept("ada"), doubt(result.DoubtUnused, "c.txt", "")), want("which file counts | c.txt")},
-		{"New files bring back the settled entries, and the decision is listed.",
-			given(crashes, accept("ada"), newFiles), want("are older | Ada (ada): accepted", "under 30% | Ada")},
-		{"A new measured score does the same.", given(flaky, accept("ada"), newScore), want("are older | 60 instead of 80", "depends on chance | Ada")},
-		{"Work that turns out to be late is listed, but its zero stays settled.",
-			given(crashes, accept("ada"), lateBy2Days, nowLate), want("are older | late", "late work | Ada")},
+		{"New files bring back the settled entries.",
+			given(crashes, accept("ada"), newFiles), want("under 30% | Ada")},
+		{"A new measured score does the same.", given(flaky, accept("ada"), newScore), want("depends on chance | Ada")},
+		{"So does work that turns out to be late.",
+			given(crashes, accept("ada"), lateBy2Days, nowLate), want("under 30% | Ada", "late work | Ada")},
 		{"Accepting does not settle a failure of the grader.", given(graderFails, accept("ada")), want("the grader failed | Ada | stays")},
 		{"Accepting does not settle a missing result.", given(ungraded, accept("ben")), want("without a current result | Ben | stays")},
 	})
@@ -94,7 +94,7 @@ func TestUndoIsOfferedOnlyForADoubtfulCommand(t *testing.T) {
 	}{
 		{"An outdated command can be undone.", given(accept("ada"), byCommand, newFiles), true},
 		{"The choice of a program that does not exist can be undone.", given(byCommand, notice(decision.KindMissingProgram)), true},
-		{"Undoing does not help with a decision that changes no grade.", given(accept("ada"), newFiles), false},
+		{"Undoing does not help with a decision that changes no grade.", given(flaky, accept("ada"), newFiles), false},
 		{"Undoing does not help with an entry about the program.", given(accept("ada"), byCommand, flaky), false},
 	} {
 		list := NeedsAttention(classWith(test.given...))

@@ -6,13 +6,22 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/review/hold"
 	"isrgrade/internal/lists"
 )
 
-// A Hold is the open entries because of which a score may not be that of the student's newest work. A held score is not
-// uploaded, and fails "grades verify". [Conclude] finds the hold, which is nil for a student who is not held.
+// A Hold is a [hold.Hold] in words, with an entry for each reason.
 type Hold []AttentionEntry
+
+// Explain puts a hold into words. It returns nil for nil.
+func Explain(reasons hold.Hold) (entries Hold) {
+	for _, reason := range reasons {
+		topics := allTopics()
+		at := slices.IndexFunc(topics, func(t topic) bool { return t.kind == Kind(reason.Kind) })
+		entries = append(entries, topics[at].explain(reason).AttentionEntry)
+	}
+	return entries
+}
 
 // Reason says why the student is held, and what to do about it. It is "" for a nil Hold.
 func (h Hold) Reason() string {
@@ -48,24 +57,24 @@ func (h Hold) HasNothingToAccept() bool {
 // Holds returns the hold of each student who has one, by id.
 func Holds(class Index) map[string]Hold {
 	all := map[string]Hold{}
-	for _, r := range Records(class) {
-		if hold := Conclude(*r).Hold; hold != nil {
-			all[r.ID] = hold
+	for _, r := range class.Records() {
+		if reasons := r.Hold(); reasons != nil {
+			all[r.ID] = Explain(reasons)
 		}
 	}
 	return all
 }
 
 // HoldOf returns the entries of the list that hold a student.
-func (a Attention) HoldOf(id string) (hold Hold) {
+func (a Attention) HoldOf(id string) (entries Hold) {
 	for _, concern := range a {
 		for _, e := range concern.Entries {
-			if e.ID == id && e.WhyHeld != "" {
-				hold = append(hold, e)
+			if e.WhyHeld != "" && (e.ID == id || slices.Contains(e.Others, id)) {
+				entries = append(entries, e)
 			}
 		}
 	}
-	return hold
+	return entries
 }
 
 // heldText says which of the concern's students are held, and what follows from that. It is "" if none is.
@@ -74,39 +83,17 @@ func (c Concern) heldText() string {
 	if len(held) == 0 {
 		return ""
 	}
+	if c.Entries[0].Others != nil {
+		held = c.Entries[0].Others
+	}
 	subject, object := "the score of "+held[0]+" is", "it"
 	switch {
 	case len(held) == 1:
-	case len(held) == len(c.Entries):
+	case len(held) >= len(c.Entries):
 		subject, object = fmt.Sprintf("these %d scores are", len(held)), "them"
 	default:
 		subject, object = "the scores of "+strings.Join(held, ", ")+" are", "them"
 	}
 	const text = "%s held: %s does not write %s until you have settled this"
 	return fmt.Sprintf(text, subject, c.gradesCommand(), object)
-}
-
-// The functions below are the values of [topic.holds].
-
-func always(StudentRecord) bool { return true }
-
-// unlessDecided is for a question about a result. Results that were copied out of their folder have no record of the
-// decisions, and only say whether there is a current one.
-func unlessDecided(r StudentRecord) bool { return r.Decision != nil || !r.program().IsDecided }
-
-// isForOtherFiles reports whether files have arrived since the instructor set points or the lateness, or chose a
-// program. A deduction suits any files.
-func isForOtherFiles(r StudentRecord) bool {
-	d := r.Decision
-	hasOtherFiles := d.Now.Files != "" && d.Now.Files != d.Seen.Files
-	hasOtherChoice := d.Now.Files != "" && !d.IsAboutPresentFiles()
-	return hasOtherFiles && r.Result != nil && r.Result.PointsSet || hasOtherChoice && d.ChoosesProgram ||
-		d.HasLateDoubt(decision.KeyLateOfOtherFiles)
-}
-
-// isRolledBack reports whether the graded files are older than those of an earlier run, and no merge has undone that.
-func isRolledBack(r StudentRecord) bool {
-	return slices.ContainsFunc(r.Entries, func(e decision.Entry) bool {
-		return e.Kind == decision.KindRollback && !e.IsReverted
-	})
 }

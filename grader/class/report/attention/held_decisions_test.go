@@ -7,6 +7,7 @@ import (
 
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/review/hold"
 	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/result"
 )
@@ -56,11 +57,11 @@ func waysToBeHeld() map[Kind]func(*Index) {
 
 func TestNoKindOfHoldEndsByANoteOrADeduction(t *testing.T) {
 	for _, topic := range allTopics() {
-		if strings.HasPrefix(string(topic.kind), "late-") { // late_test.go has these, which other flags end.
+		if strings.HasPrefix(string(topic.kind), "late-") || topic.kind == Kind(hold.Changed) { // See late_test.go.
 			continue
 		}
 		cause, found := waysToBeHeld()[topic.kind]
-		if found != (topic.holds != nil) {
+		if found != (topic.say != nil) {
 			t.Errorf("%s holds: %t, and is tested: %t", topic.kind, !found, found)
 		}
 		if !found {

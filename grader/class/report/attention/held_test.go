@@ -21,7 +21,7 @@ func TestAProgramThatMayHaveMemorizedIsHeldAndOfferedPointsFirst(t *testing.T) {
 			r.Result.EditedCases = test.edited
 			r.Result.FailedVariations = test.varied
 			r.Result.IsDecided = test.isDecided
-			hold := Conclude(r).Hold
+			hold := Explain(r.Hold())
 			if got := strings.Contains(hold.Reason(), "memorized"); got != test.want || got != (hold != nil) {
 				t.Fatalf("the hold is %q; want one: %t", hold.Reason(), test.want)
 			}

@@ -1,18 +1,18 @@
 package attention
 
-import "isrgrade/grader/result"
+import (
+	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/review/hold"
+	"isrgrade/grader/result"
+)
 
 // GradeWholeClass is the advice for results that lack most of a class.
 const GradeWholeClass = "if this is only late work or a part of the class, put it with the other submissions, " +
 	"and run batch on them all"
 
-// IsMostOfClass reports whether so many students lack a submission that only a part of the class may have been graded.
-// One or two are no evidence of that.
-func IsMostOfClass(missing, all int) bool { return missing > 2 && 2*missing > all }
-
 // doubtZeros withdraws the offer of zeros from the entries, if it is for most of a class with the given records.
 // A worksheet's status shows who has handed in nothing, so there is no doubt about its students.
-func doubtZeros(byKind map[Kind][]AttentionEntry, records []*StudentRecord, withoutResult int) {
+func doubtZeros(byKind map[Kind][]AttentionEntry, records []*hold.Record, withoutResult int) {
 	inWorksheet := map[string]bool{}
 	for _, r := range records {
 		inWorksheet[r.ID] = len(r.Rows) > 0 && r.Rows[0].Snapshot.Participant != ""
@@ -27,7 +27,7 @@ func doubtZeros(byKind map[Kind][]AttentionEntry, records []*StudentRecord, with
 			}
 		}
 	}
-	if !IsMostOfClass(len(offered), len(records)+withoutResult) {
+	if !students.IsMostOfClass(len(offered), len(records)+withoutResult) {
 		return
 	}
 	for _, e := range offers {

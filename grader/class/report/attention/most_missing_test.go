@@ -8,6 +8,7 @@ import (
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/record/uploaded"
+	"isrgrade/grader/class/review/hold"
 	"isrgrade/grader/class/review/summary"
 )
 
@@ -40,11 +41,11 @@ func TestWhichEntriesCountAsZerosForMostOfAClass(t *testing.T) {
 		{"Moodle's status confirms them", "1", true, false},
 		{"the entries offer no zeros", "", false, false},
 	} {
-		var records []*StudentRecord
+		var records []*hold.Record
 		var entries []AttentionEntry
 		for _, id := range []string{"ada", "ben", "cy"} {
 			rows := uploaded.Rows{{Snapshot: uploaded.Snapshot{Participant: test.participant}}}
-			records = append(records, &StudentRecord{ID: id, Rows: rows})
+			records = append(records, &hold.Record{ID: id, Rows: rows})
 			entries = append(entries, AttentionEntry{ID: id, CanZero: test.canZero})
 		}
 		doubtZeros(map[Kind][]AttentionEntry{emptyRow: entries}, records, 1)
@@ -70,7 +71,7 @@ func TestWhenTheZeroForAnEmptyRowIsStillOffered(t *testing.T) {
 		empty := decision.Entry{Kind: decision.KindNoSubmission, CanZero: true}
 		r := adasRecord{noResult: true, entries: append(test.other, empty)}.build()
 		r.WithoutZero = test.withoutZero
-		if got := Conclude(r).Questions; len(got) != 1 || got[0].CanZero != test.want {
+		if got := Questions(r.Record); len(got) != 1 || got[0].CanZero != test.want {
 			t.Errorf("%s: the questions are %+v", test.name, got)
 		}
 	}

@@ -1,6 +1,7 @@
 package attention
 
 import (
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -14,7 +15,7 @@ func TestOneEntryOfAStudentHasTheChoicesOfAll(t *testing.T) {
 	for _, pair := range [][2]AttentionEntry{{plain, special}, {special, plain}} {
 		list := Attention{{"a", []AttentionEntry{pair[0], {}}}, {"b", []AttentionEntry{pair[1], {}}}}.ByStudent()
 		got := list[0].Entries[0]
-		if got.Also = ""; got != special || len(list) != 2 {
+		if got.Also = ""; !reflect.DeepEqual(got, special) || len(list) != 2 {
 			t.Errorf("got %+v; want the entries without a student to stay apart", list)
 		}
 	}

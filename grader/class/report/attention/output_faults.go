@@ -29,7 +29,7 @@ func lowScoreKey(s summary.Summary) string {
 // askUnreadableReplies lists a program whose faults of output may cost more than the output penalty, which does not
 // cover replies that cannot be read. It leaves out a low score, which has its own entry, and points that are set.
 func askUnreadableReplies(r StudentRecord) []Question {
-	s := r.program()
+	s := r.Program()
 	if !s.HasOutputPenalty || isLow(s) || s.PointsSet {
 		return nil
 	}

@@ -4,11 +4,11 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/record/uploaded"
+	"isrgrade/grader/class/review/hold"
 	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/result"
 )
@@ -80,30 +80,9 @@ func TestAnotherProgramIsSuggestedOnlyIfItCanEarnPoints(t *testing.T) {
 	for doubt, want := range map[result.Doubt]bool{
 		{Program: "b.c"}: true, {}: false, {Kind: result.DoubtUnused, Program: "b.c"}: false,
 	} {
-		got := askDoubts(StudentRecord{Result: &summary.Summary{Program: "a.c", Doubts: []result.Doubt{doubt}}})
+		got := Questions(adasRecord{doubts: []result.Doubt{doubt}}.build().Record)
 		if strings.Contains(got[0].Advice, "--program") != want {
 			t.Errorf("%+v: the advice is %q", doubt, got[0].Advice)
-		}
-	}
-}
-
-func TestANewerSubmissionIsAskedAboutUntilItIsAccepted(t *testing.T) {
-	row := uploaded.Row{Submission: uploaded.SubmissionState{IsNewer: true}}
-	r := StudentRecord{Result: &summary.Summary{Program: "a.c"}, Rows: uploaded.Rows{row}}
-	before := askNewer(r)
-	r.Decision = &decision.Decision{}
-	r.Decision.Seen.SheetEntries = []string{decision.ResubmissionKey(row)}
-	if after := askNewer(r); len(before) != 1 || after != nil {
-		t.Errorf("asks %d questions, and then %d", len(before), len(after))
-	}
-}
-
-func TestOnlyADeductionIsBlamedForAFinalZero(t *testing.T) {
-	for _, isSet := range []bool{false, true} {
-		a := assessment.Assessment{FinalScore: new(result.Points), PointsSet: isSet}
-		a.Result.Score = 500
-		if got := causeOfZero(a, nil); strings.Contains(got, "deduction") == isSet {
-			t.Errorf("with points set: %t, the cause is %q", isSet, got)
 		}
 	}
 }
@@ -141,8 +120,8 @@ func TestWhichQuestionOffersADeductionOrAZero(t *testing.T) {
 		t.Error("a deduction is offered for work that is in time")
 	}
 	for withoutZero, want := range map[*students.Person]bool{nil: true, {Note: "has an extension"}: false} {
-		r := StudentRecord{ID: "ada", Missing: new(students.Person), WithoutZero: withoutZero}
-		if got := Conclude(r).Questions; len(got) != 1 || got[0].CanZero != want {
+		r := StudentRecord{ID: "ada", Missing: new(students.Person), WithoutZero: withoutZero, Notices: new(hold.Notices)}
+		if got := Questions(r.Record); len(got) != 1 || got[0].CanZero != want {
 			t.Errorf("with %v: asks %+v", withoutZero, got)
 		}
 	}
@@ -158,7 +137,7 @@ func TestOnlyAKnownCauseIsNamedForANewProgram(t *testing.T) {
 		{summary.Summary{MaxScore: 10000}, ""},
 		{summary.Summary{MaxScore: 10000, Cause: "the disk is full", Verdict: result.JudgeError}, ""},
 	} {
-		if got := test.summary.newFaults(); got != test.want {
+		if got := newFaults(test.summary); got != test.want {
 			t.Errorf("got %q, want %q", got, test.want)
 		}
 	}

@@ -2,10 +2,12 @@ package attention
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
 	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/result"
 	"isrgrade/internal/textfmt"
 )
 
@@ -30,7 +32,8 @@ func (class Index) Remarks() (remarks []string) {
 	if len(prebuilt) > 0 && 2*len(prebuilt) < class.countPrograms() {
 		remarks = append(remarks, "most students handed in sources, but an executable was graded for "+countAndName(prebuilt))
 	}
-	return textfmt.MapStrings(slices.Concat(remarks, class.pinnedRemark(), class.lateRemarks()), textfmt.Visible)
+	remarks = slices.Concat(remarks, class.pinnedRemark(), class.unreadColumnRemark(), class.lateRemarks())
+	return textfmt.MapStrings(remarks, textfmt.Visible)
 }
 
 // pinnedRemark counts the clones in which the instructor has checked out a commit. If those are at least half, it names
@@ -81,4 +84,56 @@ func (class Index) countPrograms() (count int) {
 		}
 	}
 	return count
+}
+
+// unreadColumnRemark names the columns of the roster that seem to be about lateness, and are not read.
+func (class Index) unreadColumnRemark() []string {
+	if class.Notices.UnreadLateColumns == nil {
+		return nil
+	}
+	return []string{describeUnread(class.Notices.UnreadLateColumns) + "; " + renameColumn}
+}
+
+// lateRemarks counts the late students by what the rule deducts.
+func (class Index) lateRemarks() (remarks []string) {
+	if class.Notices.Terms.Rule == nil {
+		return nil
+	}
+	counts := map[result.Points]int{}
+	tooLate, set, held := 0, 0, 0
+	holds := Holds(class)
+	for _, s := range class.Summaries {
+		switch step := s.Steps.OfRule(); {
+		case !s.Lateness().IsLate():
+		case holds[s.ID] != nil:
+			held++
+		case s.PointsSet:
+			set++
+		case class.Notices.Terms.Rule.IsTooLate(s.Lateness().Min):
+			tooLate++
+		default:
+			counts[step.Size]++
+		}
+	}
+	var parts []string
+	for _, size := range slices.Sorted(maps.Keys(counts)) {
+		if size == 0 {
+			parts = append(parts, fmt.Sprintf("%d without a deduction", counts[size]))
+		} else {
+			parts = append(parts, fmt.Sprintf("%d with a deduction of %s", counts[size], size))
+		}
+	}
+	if tooLate > 0 {
+		parts = append(parts, fmt.Sprintf("%d too late for any points", tooLate))
+	}
+	if set > 0 {
+		parts = append(parts, fmt.Sprintf("%d with points set by hand", set))
+	}
+	if held > 0 {
+		parts = append(parts, fmt.Sprintf("%d held", held))
+	}
+	if parts != nil {
+		remarks = append(remarks, "late submissions: "+strings.Join(parts, ", "))
+	}
+	return remarks
 }

@@ -5,10 +5,10 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
+	"isrgrade/grader/class/review/hold"
 	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/result"
@@ -58,31 +58,6 @@ func TestPointsMustIncludeADeductionThatIsGivenOrDue(t *testing.T) {
 	}
 }
 
-func TestWhichCopiedResultsCountAsDecided(t *testing.T) {
-	for _, test := range []struct {
-		name                    string
-		isReviewed, isSet, want bool
-		doubt                   string
-	}{
-		{"no decision", false, false, false, ""},
-		{"accepted", true, false, true, ""},
-		{"points", false, true, true, ""},
-		{"points, and a doubt about the files", false, true, true, result.DoubtUnused},
-		{"outdated points", false, true, false, assessment.DoubtOverride},
-		{"an outdated review", false, true, false, assessment.DoubtReview},
-	} {
-		a := assessment.Assessment{Reviewed: test.isReviewed, PointsSet: test.isSet, Program: "a.c"}
-		a.Doubts = []result.Doubt{{Kind: test.doubt}}
-		s := summary.Of(a)
-		if s.IsDecided != test.want || unlessDecided(StudentRecord{Result: &s}) == test.want {
-			t.Errorf("%s: is decided: %t", test.name, s.IsDecided)
-		}
-		if !unlessDecided(StudentRecord{Result: &s, Decision: new(decision.Decision)}) {
-			t.Errorf("%s: the result overrules the output folder's decision", test.name)
-		}
-	}
-}
-
 func TestWhatIsSaidOfAClassAsAWhole(t *testing.T) {
 	for _, test := range []struct {
 		count               int // of the four students, those with an executable, another track and a pinned commit
@@ -90,7 +65,7 @@ func TestWhatIsSaidOfAClassAsAWhole(t *testing.T) {
 		names, warns, lists bool
 	}{{0, "", false, false, false}, {1, "", true, false, false}, {2, "", false, false, true},
 		{3, "", false, true, true}, {3, "produce", false, false, true}, {4, "", false, true, false}} {
-		class := Index{Notices: Notices{AcceptedTrack: test.accepted, Versions: map[string]students.Version{}}}
+		class := Index{Notices: hold.Notices{AcceptedTrack: test.accepted, Versions: map[string]students.Version{}}}
 		for i := range 4 {
 			s := summary.Summary{ID: fmt.Sprint(i), Language: "C", Prebuilt: i < test.count}
 			if s.Prebuilt {

@@ -17,8 +17,8 @@ const UploadTitle = "grades to upload or verify"
 // Scores returns the final scores of the class.
 func (class Index) Scores() []uploaded.Score {
 	counts := map[string]bool{}
-	for _, r := range Records(class) {
-		counts[r.ID] = r.displaces != nil || r.Result != nil && r.Result.PointsSet && r.displacedBy == ""
+	for _, r := range class.Records() {
+		counts[r.ID] = r.Displaces != nil || r.Result != nil && r.Result.PointsSet && r.DisplacedBy == ""
 	}
 	var scores []uploaded.Score
 	for _, s := range class.Summaries {
@@ -81,8 +81,6 @@ func (class Index) uploadReminder(onlyWithoutRow bool) []AttentionEntry {
 	return []AttentionEntry{{Kind: toUpload, Message: m, Text: m.Line(), NotDismissible: true}}
 }
 
-const acceptKeeps = "; accepting keeps the old score instead, and leaves the new files ungraded"
-
 const acceptIfLeft = "for a student who has left the course, decide with --accept"
 
 func (class Index) isSettled(id, key string) bool {
@@ -132,29 +130,4 @@ func (class Index) joinNotInSheet(entries []AttentionEntry) []AttentionEntry {
 	}
 	text := countAndName(labels) + "; fill their sheet too or, " + acceptIfLeft
 	return []AttentionEntry{{Text: text, NotDismissible: true}}
-}
-
-// askNewer asks about a submission that is newer in Moodle than the files that were graded.
-func askNewer(r StudentRecord) []Question {
-	for _, row := range r.Rows {
-		key := decision.ResubmissionKey(row)
-		if !row.Submission.IsNewer || row.Accepted != nil || slices.Contains(r.outcome().Answered, key) {
-			continue
-		}
-		problem, advice := row.Submission.Problem()
-		if !row.Submission.HadSameFiles {
-			advice += acceptKeeps
-		}
-		return r.adviseIf(true, key, problem, advice) // a group has a row for each member, but is asked about only once
-	}
-	return nil
-}
-
-// askUndated asks about files that no date of a worksheet accounts for, unless the instructor has decided about them.
-func askUndated(r StudentRecord) []Question {
-	isUndated := slices.ContainsFunc(r.Rows, func(row uploaded.Row) bool { return row.Submission.IsUndated && row.Accepted == nil })
-	isDecided := r.Decision != nil && r.Decision.IsAboutPresentFiles()
-	const problem = "the files or the worksheet may be from an old download"
-	const advice = "accept the score if these files count, and otherwise " + uploaded.DownloadAgain
-	return r.adviseIf(isUndated && !isDecided && !isRolledBack(r), "undated", problem, advice)
 }

@@ -85,7 +85,7 @@ func TestWhatAGradeSheetAddsToTheList(t *testing.T) {
 		{"The sheet's status replaces that of the roster.",
 			given(draft, lateBy2Days, status(decision.Status{Late: late.By(0)})), nil},
 		{"A status that is newer than a decision lists the student again.",
-			given(accept("ada"), status(decision.Status{Draft: true})), want("are older | draft", "drafts | Ada")},
+			given(accept("ada"), status(decision.Status{Draft: true})), want("drafts | Ada")},
 		{"The list uses the name in the sheet.", given(crashes, row("ada", "Lovelace, Ada", nil)),
 			want("under 30% | Lovelace, Ada (ada)")},
 		{"A student whom both the roster and the sheet show as missing is listed once.", given(benMissing, benInSheet), want("of the sheet without a submission | ben")},

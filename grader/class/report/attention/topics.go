@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/review/hold"
 )
 
 // A Kind identifies a topic of the list.
@@ -15,32 +16,32 @@ const (
 	toUpload       Kind = "upload"
 	settings       Kind = "settings"
 	badCases       Kind = "cases"
-	outdated       Kind = "outdated"
-	missingProgram Kind = "missing-program"
+	outdated            = Kind(hold.StaleDecision)
+	missingProgram      = Kind(hold.MissingProgram)
 	unusedDecision Kind = "unused-decision"
 	missing        Kind = "missing"
 	mayBeStudents  Kind = "may-be-students"
 	notInSheet     Kind = "not-in-sheet"
 	emptyRow       Kind = "empty-row"
 	lateWork       Kind = "late"
-	newer          Kind = "newer"
-	notDownloaded  Kind = "not-downloaded"
+	newer               = Kind(hold.Newer)
+	notDownloaded       = Kind(hold.NotDownloaded)
+	unmentioned         = Kind(hold.LateUnmentioned)
 )
 
-// A topic is a heading of the list, with the function that finds a student's questions for it. That function is nil if
-// the topic concerns the whole class; see [classEntries].
+// A topic is a heading of the list. It has neither ask nor say if it concerns the whole class; see [classEntries].
 type topic struct {
-	kind  Kind
-	ask   func(StudentRecord) []Question
+	kind Kind
+	// ask finds a student's questions that hold no score, such as whether it is fair.
+	ask func(StudentRecord) []Question
+	// say puts a reason into words that has the topic's kind.
+	say   func(StudentRecord, hold.Reason) Question
 	title string
 	// moodleTitle takes the place of a title that speaks of a sheet, if the class comes from Moodle's web service.
-	moodleTitle string
-	lead        string // what must precede an entry's reason where the title is not shown
-	// holds reports whether an open question makes a [Hold]. It is nil for the topics that hold nobody: those about the
-	// class or the sheet, and doubts whether a score is fair.
-	holds         func(StudentRecord) bool
-	needsDownload bool // see [AttentionEntry]
-	needsBatch    bool // whether a batch on the last folder of submissions answers the question
+	moodleTitle   string
+	lead          string // what must precede an entry's reason where the title is not shown
+	needsDownload bool   // see [AttentionEntry]
+	needsBatch    bool   // whether a batch on the last folder of submissions answers the question
 }
 
 // allTopics returns the topics in the order of the list.
@@ -48,17 +49,17 @@ func allTopics() []topic {
 	first := []topic{
 		{kind: toUpload,
 			title: UploadTitle},
-		{kind: newer, ask: askNewer, holds: always, needsDownload: true,
+		{kind: newer, say: sayNewer, needsDownload: true,
 			title: "submissions that are newer in Moodle than the graded files"},
-		{kind: "undated", ask: askUndated, holds: always,
+		{kind: Kind(hold.Undated), say: sayUndated,
 			title: "files that have changed, although their date in Moodle has not"},
 		{kind: settings,
 			title: "settings to check"},
 		{kind: badCases,
 			title: "problems with the cases"},
-		{kind: outdated, ask: askOutdated, holds: isForOtherFiles,
+		{kind: outdated, ask: askOutdated, say: sayStaleDecision,
 			title: "decisions that are older than the submission, its score or its status"},
-		{kind: "pending-program", ask: askPendingProgram, holds: always, needsBatch: true,
+		{kind: Kind(hold.PendingProgram), say: sayPendingProgram, needsBatch: true,
 			title: "choices of a program that wait for the next batch"},
 	}
 	last := []topic{
@@ -82,24 +83,26 @@ func runTopics() []topic { return slices.Concat(versionTopics(), resultTopics(),
 // versionTopics returns the topics that ask whether the graded files are a student's newest.
 func versionTopics() []topic {
 	return []topic{
-		{kind: "ungraded-work", ask: aboutOtherWork(decision.KindUngraded), holds: always,
+		{kind: Kind(hold.UngradedWork), say: sayOtherWork,
 			title: "work that is not graded yet"},
-		{kind: notDownloaded, ask: aboutOtherWork(decision.KindNotDownloaded), holds: always,
+		{kind: notDownloaded, say: sayOtherWork,
 			title: "students with points whose submission is not in the download"},
-		{kind: "several", ask: aboutOtherWork(decision.KindSeveral), holds: always,
+		{kind: Kind(hold.Several), say: sayOtherWork,
 			title: "submissions of students who have several; remove those that do not count"},
-		{kind: "rollback", ask: ofKind(decision.KindRollback), holds: isRolledBack, needsDownload: true,
+		{kind: Kind(hold.RolledBack), ask: askRevertedRollback, say: sayRollback, needsDownload: true,
 			title: "returns to files that were replaced"},
-		{kind: "lost-choice", ask: aboutOtherWork(decision.KindLostChoice), holds: always,
+		{kind: Kind(hold.LostChoice), say: sayLostChoice,
 			title: "students whose chosen submission is gone"},
-		{kind: "upstream", ask: askUpstream, holds: always, needsDownload: true,
+		{kind: Kind(hold.Upstream), say: sayUpstream, needsDownload: true,
 			title: "clones that differ from the branch that was fetched"},
-		{kind: "superseded", ask: askSuperseded, holds: always, needsDownload: true, needsBatch: true,
+		{kind: Kind(hold.Superseded), say: saySuperseded, needsDownload: true, needsBatch: true,
 			title: "new files that --only has left ungraded"},
-		{kind: "branch", ask: askBranches, holds: always,
+		{kind: Kind(hold.OtherBranch), say: sayOtherBranch,
 			title: "doubts about which branch counts"},
-		{kind: "second-repository", ask: askSecondRepository, holds: always,
+		{kind: Kind(hold.SecondRepository), say: saySecondRepository,
 			title: "doubts about which repository counts"},
+		{kind: Kind(hold.Changed), say: sayChanged,
+			title: "scores that would change, although neither you nor new work has changed them"},
 		{kind: "unreadable-clone", ask: askUnreadable,
 			title: "clones whose commit cannot be read; their files are graded, but later work would go unnoticed"},
 	}
@@ -111,16 +114,16 @@ func resultTopics() []topic {
 		// This precedes the questions about the score, because accepting that would leave the student without it.
 		{kind: mayBeStudents, ask: askWhose,
 			title: "unmatched submissions that may be a student's"},
-		{kind: "named", ask: aboutOtherWork(decision.KindNamed), holds: unlessDecided,
+		{kind: Kind(hold.Named), say: sayOtherWork,
 			title: "possible authors of an unmatched submission"},
 		{kind: "judge-error", ask: askJudgeError,
 			title: "not graded until you run batch again or set points, because the grader failed"},
-		{kind: "unopened", ask: askUnopened, holds: unlessDecided,
+		{kind: Kind(hold.Unopened), say: sayUnopened,
 			lead:  "the submission could not be opened: ",
 			title: "submissions that could not be opened, so that nobody has seen the work"},
-		{kind: "older-tool", ask: askOlderTool, holds: unlessDecided,
+		{kind: Kind(hold.OlderTool), say: sayOlderTool,
 			title: "programs that do not build or start with a tool that is too old"},
-		{kind: "memorized", ask: askMemorized, holds: unlessDecided,
+		{kind: Kind(hold.Memorized), say: sayMemorized,
 			title: "programs that fail their cases after a small change"},
 		// The next two share their keys, so a student is listed under only the first that applies.
 		{kind: "low-score", ask: askLowScore,
@@ -139,11 +142,11 @@ func resultTopics() []topic {
 			title: "programs that show no work"},
 		{kind: "hidden-cases", ask: askHiddenGap,
 			title: "programs that score differently on the hidden cases than on the visible ones"},
-		{kind: "doubt", ask: askDoubts, holds: unlessDecided,
+		{kind: Kind(hold.OtherFile), say: sayOtherFile,
 			title: "doubts about which file counts"},
 		{kind: "default-group", ask: askDefaultGroup,
 			title: "submissions of Moodle's default group"},
-		{kind: "draft", ask: askDraft, holds: isHeldDraft,
+		{kind: Kind(hold.Draft), ask: askDraft, say: sayDraft,
 			title: "drafts, which were never submitted in Moodle"},
 		{kind: "other-dialect", ask: askOtherDialect,
 			title: "programs that seem to use another dialect (see --dialect)"},
@@ -159,9 +162,9 @@ func resultTopics() []topic {
 // recordTopics returns the topics about a student's decisions, lateness and place in the roster.
 func recordTopics() []topic {
 	ofDecisions := []topic{
-		{kind: "conflict", ask: ofKind(decision.KindConflict),
+		{kind: "conflict", ask: askConflict,
 			title: "decisions that differ between the merged folder and a shard or copy; that of the merged folder applies"},
-		{kind: missingProgram, ask: ofKind(decision.KindMissingProgram), holds: always,
+		{kind: missingProgram, say: sayMissingProgram,
 			lead:  "the chosen program is not in the submission: ",
 			title: "chosen programs that are not in the submission, so that isrgrade chose another"},
 		{kind: unusedDecision, ask: askUnusedDecision,

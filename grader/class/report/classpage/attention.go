@@ -42,7 +42,7 @@ func concernViews(list attention.Attention, people []person) (views []concernVie
 		total += len(concern.Entries)
 	}
 	for _, concern := range list {
-		view := concernView{Title: strings.ToUpper(concern.Title[:1]) + concern.Title[1:], Count: len(concern.Entries)}
+		view := concernView{Title: strings.ToUpper(concern.Title[:1]) + concern.Title[1:], Count: concern.Count()}
 		// The commands call the output folder ".", and the page says to run them there. They therefore stay valid if
 		// the folder is moved, and the page does not depend on the folder into which results were merged.
 		view.Choices = concern.Choices(".")

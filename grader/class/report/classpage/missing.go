@@ -16,14 +16,14 @@ type missingView struct {
 }
 
 func missingViews(index attention.Index) (views []missingView) {
-	for _, r := range attention.Records(index) {
-		isMissing := r.Missing != nil || r.GradeOnPlatform() != nil && !slices.Contains(index.Notices.WithoutResult, r.ID)
+	for _, r := range index.Records() {
+		isMissing := r.Missing != nil || attention.GradeOnPlatform(*r) != nil && !slices.Contains(index.Notices.WithoutResult, r.ID)
 		if r.Result == nil && isMissing {
 			name := students.Person{ID: r.ID, Name: r.Name}.Label()
-			if attention.Conclude(*r).Hold != nil {
+			if r.Hold() != nil {
 				name += ", held"
 			}
-			views = append(views, missingView{textfmt.Visible(name), r.GradeOnPlatform()})
+			views = append(views, missingView{textfmt.Visible(name), attention.GradeOnPlatform(*r)})
 		}
 	}
 	return views

@@ -58,8 +58,8 @@ func TestTheChartJudgesAStageByItsOwnCases(t *testing.T) {
 }
 
 func TestTheTableKeepsThePointsOfAllRulesInTheirStage(t *testing.T) {
-	summary := lastStage(3, "a", "all-rules-1", "-all-rules-2")
-	page := indexText(t, attention.Index{Summaries: []summary.Summary{summary}})
+	one := lastStage(3, "a", "all-rules-1", "-all-rules-2")
+	page := indexText(t, attention.Index{Summaries: []summary.Summary{one}})
 	if !strings.Contains(page, `data-label="7-last">10<`) || strings.Contains(page, `data-label="all-rules"`) {
 		t.Error("the table does not have the 10 points in the column of the stage alone")
 	}

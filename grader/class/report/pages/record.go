@@ -30,7 +30,7 @@ func LastRecord(out folder.Folder) (record ReportRecord) {
 // Version is hashed with the inputs of the reports, so changing it forces the reports to be rewritten. "batch" does not
 // need it, because it notices a new release by the digest of its own executable. "merge" and "decide" do, because they
 // know only the digest of the executable that graded the class.
-const Version = "21"
+const Version = "22"
 
 // IsCurrent reports whether all the reports exist in out, and were made from inputs with the given digest.
 func (r ReportRecord) IsCurrent(out, inputs string) bool {

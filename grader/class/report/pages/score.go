@@ -9,6 +9,7 @@ import (
 
 // PageOptionsOf returns what a student's page shows of an assessment besides its result.
 func PageOptionsOf(a assessment.Assessment) report.PageOptions {
+	a.Late.Words = "" // They may be a remark of the instructor's, even about another member of the group.
 	options := report.PageOptions{
 		Title: a.DisplayName(), Commit: a.Commit, FinalScore: a.FinalScore, DecisionNote: a.DecisionNote,
 		Facts: append([]report.Fact{{Name: "Submission", Value: a.ID}}, lateFacts(a)...),
@@ -30,7 +31,7 @@ func lateFacts(a assessment.Assessment) []report.Fact {
 	return []report.Fact{
 		{Name: "Due", Value: timeText(a.Late.Due)},
 		{Name: "Handed in", Value: timeText(a.Late.HandedIn)},
-		{Name: "Late", Value: a.Late.String()},
+		{Name: "Late", Value: a.Lateness().String()},
 	}
 }
 

@@ -18,6 +18,7 @@ import (
 	"isrgrade/grader/class/store/folder"
 	"isrgrade/grader/class/store/journal"
 	"isrgrade/grader/class/store/manifest"
+	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 	"isrgrade/internal/osfile"
@@ -38,7 +39,7 @@ type Input struct {
 	Inputs func(id string) string
 	// Participants has, by id, the number under which Moodle takes the page of a student without a submission.
 	Participants map[string]string
-	// Displaced is the result of [attention.Displaced]. Only WriteFeedback needs it.
+	// Displaced is the result of [hold.Displaced]. Only WriteFeedback needs it.
 	Displaced map[string]string
 	Held      map[string]bool // see [ReportRecord]; Write finds it by itself
 }
@@ -210,6 +211,7 @@ func (w writer) writePages(results resultSeq) ([]summary.Summary, error) {
 func (w writer) writePage(r assessment.Assessment) error {
 	name := filepath.Join(folder.PageFolder, w.names[r.ID])
 	inputs := []any{Version, w.Inputs(r.ID), name, w.Run.Site, w.Run.Show, w.Run.PageShow[r.ID], w.Held[r.ID]}
+	inputs = append(inputs, w.mayCountEarlierVersion(r))
 	w.digests[r.ID] = journal.HexDigest(fmt.Sprintf("%q", inputs))
 	if w.digests[r.ID] == w.last.Pages[r.ID] && w.last.hasFile(w.Out, name) {
 		return nil
@@ -234,7 +236,16 @@ func (w writer) render(page io.Writer, r assessment.Assessment) error {
 	options := PageOptionsOf(r)
 	options.Site, options.Source = w.Run.Site, w.Source(r.ID)
 	options.IsHeld = w.Held[r.ID]
+	if w.mayCountEarlierVersion(r) {
+		const note = "These points may be those of an earlier version. The rest of this page is about the latest one."
+		options.ScoreNote = wording.JoinWith(" ", note, options.ScoreNote)
+	}
 	return withChecksum(page, func(page io.Writer) error { return w.page(page, r.Result, options) })
+}
+
+// mayCountEarlierVersion reports whether the instructor has set the points of a student who has replaced some work.
+func (w writer) mayCountEarlierVersion(r assessment.Assessment) bool {
+	return r.PointsSet && r.Program != "" && w.Index.Notices.Earlier[r.ID] != nil
 }
 
 func writeIfChanged(out, name string, content []byte) error {

@@ -27,7 +27,7 @@ func Of(a assessment.Assessment) Summary {
 		OtherTrack: r.ForOtherTrack(), HasOtherSettings: r.FolderSettings != nil && r.FolderSettings.Differs != nil,
 		Behavior: r.Behavior, Cause: causeOfZero(a, shown), GradedFile: r.GradedFile, Doubts: a.Doubts,
 		Override: a.DecisionNote, PointsSet: a.PointsSet, Starter: r.Starter,
-		IsLateDecided: a.DecidedLate.IsKnown, Steps: a.Steps, ScoreIfLatest: a.ScoreIfLatest,
+		DecidedLate: a.DecidedLate, Steps: a.Steps, ScoreIfLatest: a.ScoreIfLatest,
 	}
 	if a.FinalScore != nil {
 		summary.GradedScore = new(r.Score)

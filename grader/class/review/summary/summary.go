@@ -67,7 +67,7 @@ type Summary struct {
 	Starter               bool           // whether the program prints the same output as the starter code
 
 	Late          late.Lateness // as the platform tells it
-	IsLateDecided bool          // whether the instructor has set the lateness in place of that
+	DecidedLate   late.Lateness // what the instructor has set in place of that, if anything
 	Steps         assessment.Steps
 	ScoreIfLatest *result.Points // see [assessment.Assessment]
 }
@@ -89,3 +89,6 @@ func (s Summary) Measured() result.Points { return *cmp.Or(s.GradedScore, &s.Sco
 
 // HasScore reports false if the grader has failed, and the instructor has set no points.
 func (s Summary) HasScore() bool { return s.Verdict != result.JudgeError || s.PointsSet }
+
+// Lateness returns how late the work counts: as the instructor has decided, or else as the platform says.
+func (s Summary) Lateness() late.Lateness { return cmp.Or(s.DecidedLate, s.Late) }

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/result"
 )
 
@@ -59,6 +60,16 @@ func TestWhichCrashesCountTowardMostCases(t *testing.T) {
 		}
 		if got := frequentEnding(r, result.RunTimeError, "crashes"); (got != "") != test.want {
 			t.Errorf("%+v: got %q", test, got)
+		}
+	}
+}
+
+func TestOnlyADeductionIsBlamedForAFinalZero(t *testing.T) {
+	for _, isSet := range []bool{false, true} {
+		a := assessment.Assessment{FinalScore: new(result.Points), PointsSet: isSet}
+		a.Result.Score = 500
+		if got := causeOfZero(a, nil); strings.Contains(got, "deduction") == isSet {
+			t.Errorf("with points set: %t, the cause is %q", isSet, got)
 		}
 	}
 }

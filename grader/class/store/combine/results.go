@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/store/journal"
 	"isrgrade/grader/class/store/manifest"
@@ -89,6 +90,9 @@ func (m *Merger) addResults(class FolderSet, theirs manifest.Manifest) {
 		if takes != theyAreLater {
 			m.Run = m.Run.WithStudent(id, earlier)
 		}
+		if own.files == other.files {
+			m.keepWholeClassLateness(ourEntries[id], theirEntries[id])
+		}
 		m.Arrived[id] = own.since
 		if takes {
 			m.holders[id], m.Arrived[id] = holder, other.since
@@ -100,6 +104,18 @@ func (m *Merger) addResults(class FolderSet, theirs manifest.Manifest) {
 	m.Run.Rollbacks = rollbacks
 	m.Run.LostByFileTime = m.lostByFileTime
 	m.Run.Newest = manifest.JoinNewest(ours.Newest, theirs.Newest)
+}
+
+// keepWholeClassLateness keeps what the instructor has said of an upload in either folder, if no source mentions it.
+func (m *Merger) keepWholeClassLateness(own, other students.Student) {
+	for _, student := range []students.Student{own, other} {
+		if student.Late.Source != late.WholeClass || own.UploadName() != other.UploadName() {
+			continue
+		}
+		m.Run.Submissions = slices.Clone(m.Run.Submissions)
+		merged := &m.Run.Submissions[students.Index(m.Run.Submissions, student.ID)]
+		merged.Late = merged.Late.OrEarlier(student.Late)
+	}
 }
 
 // prefersTheirs reports whether the other folder's version of a student's submission should replace ours. If the files differ,

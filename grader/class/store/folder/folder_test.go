@@ -38,8 +38,8 @@ func decide(id string) func(*Writer) error {
 }
 
 func TestTheFirstWriteRaisesTheSchema(t *testing.T) {
-	const old, current, newer = `{"schema": "isrgrade-run/1"}`, `"isrgrade-run/17"`,
-		`{"schema": "isrgrade-run/18", "entries": 7}`
+	const old, current, newer = `{"schema": "isrgrade-run/1"}`, `"isrgrade-run/18"`,
+		`{"schema": "isrgrade-run/19", "entries": 7}`
 	for _, test := range []struct {
 		rule, manifest string
 		change         func(*Writer) error

@@ -3,7 +3,9 @@ package folder
 import (
 	"errors"
 	"io/fs"
+	"slices"
 
+	"isrgrade/grader/class/record/assessment"
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/store/journal"
@@ -19,14 +21,12 @@ type State struct {
 	Journal *journal.Journal
 }
 
-// An Upgrader computes what early releases did not store. That takes the cases, the roster and the reports, which
+// An Upgrader computes what early releases did not store. That takes the cases, the roster and the grading, which
 // this package does not know.
 type Upgrader struct {
 	// Cases is the suite that is about to be used, if any.
-	Cases journal.Cases
-	// Unreported returns the ids of the run's submissions that its reports lack.
-	Unreported func(Folder, manifest.Manifest) []string
-	Missing    MissingFunc
+	Cases   journal.Cases
+	Missing MissingFunc
 	// Facts returns what the reports of the last run show of each student.
 	Facts func(Folder, State) (decision.Store, error)
 }
@@ -37,13 +37,21 @@ type MissingFunc func(f Folder, gaps *students.RosterGaps) []students.Student
 // Load reads the folder, and converts it to today's form. It writes nothing. The argument results is the open journal.
 // A caller that needs no results, and does not hold the exclusive lock, may pass nil.
 func (f Folder) Load(results *journal.Journal, upgrader Upgrader) (State, error) {
+	state, err := f.loadWithFacts(results, upgrader)
+	if err == nil {
+		state.Store = f.withStandings(state.Run, state.Store)
+	}
+	return state, err
+}
+
+func (f Folder) loadWithFacts(results *journal.Journal, upgrader Upgrader) (State, error) {
 	run, err := f.readRun()
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return State{}, err
 	}
 	// A manifest without Values may not say which submissions --only left ungraded.
 	if err == nil && run.Values == nil && !f.Has(Unfinished) {
-		run.Ungraded = lists.AppendNew(run.Ungraded, upgrader.Unreported(f, run.Manifest)...)
+		run.Ungraded = lists.AppendNew(run.Ungraded, f.unreportedIDs(run.Manifest)...)
 	}
 	if results != nil {
 		results.Recognize(journal.Cases{FirstRelease: run.FirstSuite, Suite: run.Key.Suite, Weights: run.Key.Weights})
@@ -86,4 +94,16 @@ func (f Folder) factsFromJournal(state State, upgrader Upgrader) (decision.Store
 	defer results.Close()
 	state, err = f.Load(results, upgrader)
 	return state.Store, err
+}
+
+// unreportedIDs returns the ids of the run's submissions that its reports lack. Without reports, none is known to be.
+func (f Folder) unreportedIDs(run manifest.Manifest) (ids []string) {
+	reported := f.reportedResults()
+	for _, student := range run.Submissions {
+		isReported := slices.ContainsFunc(reported, func(a assessment.Assessment) bool { return a.ID == student.ID })
+		if reported != nil && !isReported && run.Shard.Has(student.ID) {
+			ids = append(ids, student.ID)
+		}
+	}
+	return ids
 }

@@ -9,7 +9,6 @@ import (
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/store/journal"
-	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/result"
 	"isrgrade/internal/lists"
 )
@@ -25,18 +24,20 @@ func storeOf(t *testing.T, fields string) decision.Store {
 }
 
 func TestOnlyAnOldFinishedRunIsAskedForItsUngradedSubmissions(t *testing.T) {
-	upgrader := Upgrader{Unreported: func(Folder, manifest.Manifest) []string { return []string{"ada"} }}
+	const ada = `"entries": [{"id": "ada", "program": "ada.c"}]}`
+	const reports = `{"schema": "isrgrade-class/1", "results": [{"schema": "isrgrade/1", "id": "ben"}]}`
 	for _, test := range []struct {
 		name  string
 		files files
 		want  int
 	}{
-		{"an old run", files{"state/run.json": `{"schema": "isrgrade-run/1"}`}, 1},
-		{"it was interrupted", files{"state/run.json": `{"schema": "isrgrade-run/1"}`, "state/unfinished": ""}, 0},
-		{"a later run", files{"state/run.json": `{"schema": "isrgrade-run/5", "values": {}}`}, 0},
-		{"no run", nil, 0},
+		{"an old run", files{"state/run.json": `{"schema": "isrgrade-run/1", ` + ada}, 1},
+		{"it was interrupted", files{"state/run.json": `{"schema": "isrgrade-run/1", ` + ada, "state/unfinished": ""}, 0},
+		{"a later run", files{"state/run.json": `{"schema": "isrgrade-run/5", "values": {}, ` + ada}, 0},
+		{"no run", files{}, 0},
 	} {
-		state, err := folderWith(t, test.files).Load(nil, upgrader)
+		test.files[JSONFile] = reports
+		state, err := folderWith(t, test.files).Load(nil, Upgrader{})
 		if err != nil || len(state.Run.Ungraded) != test.want {
 			t.Errorf("%s: %q are ungraded (%v)", test.name, state.Run.Ungraded, err)
 		}

@@ -14,7 +14,7 @@ func (m Manifest) Decisions(store decision.Store) map[string]decision.Decision {
 	for id, c := range store.Commands {
 		set := c.Adjustment.In(m.Total)
 		d := decision.Decision{
-			Seen: c.Facts, Now: store.Shown[id], Does: set.Describe(),
+			Seen: c.Facts, ScoreSeen: c.ScoreSeen, LateSeen: c.LateSeen, Now: store.Shown[id], Does: set.Describe(),
 			Points: set.Points, Deduct: set.Deduct, Late: set.Late, Total: m.Total,
 			ChosenAt:       store.ChosenAt(id),
 			CanUndo:        set.ChangesGrade(),

@@ -20,7 +20,7 @@ import (
 // lose something that this one stores.
 const (
 	SchemaPrefix = "isrgrade-run/"
-	SchemaNumber = 17
+	SchemaNumber = 18
 )
 
 // Manifest describes a run. It has enough information to write the reports from the journal (the file
@@ -39,6 +39,8 @@ type Manifest struct {
 	Key         journal.Key          `json:"key"`              // digests of the run's settings; Key.Content is empty
 	Submissions []students.Student   `json:"entries"`          // all submissions of the class, sorted by id
 	Roster      *students.RosterGaps `json:"roster,omitempty"` // where the roster and the submissions disagree
+	// UnreadLateColumns has the headings of the roster that seem to be about lateness, and are not read.
+	UnreadLateColumns []string `json:"unread_late_columns,omitempty"`
 	// Moodle is the address of the assignment that the folder belongs to, once a run has read it from Moodle's web
 	// service. IsFromMoodle is set if this run has.
 	Moodle       string `json:"moodle,omitempty"`

@@ -1,4 +1,4 @@
-package attention
+package hold
 
 import (
 	"slices"
@@ -15,7 +15,7 @@ import (
 // submissions, and unmatched ones that name the student.
 
 // addOtherWork adds the entries about other work that are known without a sheet.
-func (s *recordSet) addOtherWork(class Index) {
+func (s *recordSet) addOtherWork(class Class) {
 	var entries []decision.Entry
 	for _, work := range class.Notices.Refused {
 		for _, id := range work.IDs {
@@ -63,19 +63,18 @@ func (s *recordSet) resolveOtherWork(withoutResult []string) {
 // Displaced maps the id of each submission of the run m that does not count to the id of the one that the instructor
 // has chosen in its place. No score bears on that, so it reads no result.
 func Displaced(m manifest.Manifest, store decision.Store) map[string]string {
-	class := IndexOf(m, store, nil)
-	class.Notices.Decisions = m.Decisions(store)
+	class := ClassOf(m, store)
 	for _, student := range m.Submissions {
 		if m.Shard.Has(student.ID) && !slices.Contains(m.Ungraded, student.ID) {
 			pointsSet := class.Notices.Decisions[student.ID].Points != nil
-			summary := summary.Summary{ID: student.ID, Program: student.Program, PointsSet: pointsSet}
-			class.Summaries = append(class.Summaries, summary)
+			one := summary.Summary{ID: student.ID, Program: student.Program, PointsSet: pointsSet}
+			class.Summaries = append(class.Summaries, one)
 		}
 	}
 	chosen := map[string]string{}
-	for _, r := range Records(class) {
-		if r.displacedBy != "" {
-			chosen[r.ID] = r.displacedBy
+	for _, r := range class.Records() {
+		if r.DisplacedBy != "" {
+			chosen[r.ID] = r.DisplacedBy
 		}
 	}
 	return chosen
@@ -83,96 +82,72 @@ func Displaced(m manifest.Manifest, store decision.Store) map[string]string {
 
 // isSomebodyElses reports whether a submission that named a student has its own row in a sheet, or the instructor has
 // left it unmatched. The receiver may be nil.
-func (r *StudentRecord) isSomebodyElses() bool {
+func (r *Record) isSomebodyElses() bool {
 	if r == nil {
 		return false
 	}
 	isUnmatched := func(key string) bool {
 		return key == decision.KeyNotInRoster || decision.KindOf(key) == decision.KindNotInSheet
 	}
-	isLeft := slices.ContainsFunc(r.outcome().Answered, isUnmatched)
-	return len(r.Rows) > 0 || isLeft || !unlessDecided(*r)
+	isLeft := slices.ContainsFunc(r.Outcome().Answered, isUnmatched)
+	return len(r.Rows) > 0 || isLeft || r.isDecidedInCopy()
 }
 
 // choose reports whether the instructor has said which of several submissions counts, and notes in r what follows.
-func (s *recordSet) choose(r *StudentRecord, several decision.Entry) bool {
-	var chosen []*StudentRecord
+func (s *recordSet) choose(r *Record, several decision.Entry) bool {
+	var chosen []*Record
 	for _, id := range several.Submissions {
 		if other := s.byID[id]; other != nil && s.isChosen(other, several) {
 			chosen = append(chosen, other)
 		}
 	}
 	// The instructor can change the choice, so the last decision wins.
-	at := func(r *StudentRecord) time.Time { return r.decision().ChosenAt }
-	slices.SortFunc(chosen, func(a, b *StudentRecord) int { return at(b).Compare(at(a)) })
+	at := func(r *Record) time.Time { return r.Decided().ChosenAt }
+	slices.SortFunc(chosen, func(a, b *Record) int { return at(b).Compare(at(a)) })
 	if len(chosen) == 0 || len(chosen) > 1 && at(chosen[0]).Equal(at(chosen[1])) {
 		return false
 	}
 	if chosen[0] == r {
-		r.displaces = append(r.displaces, several.Submissions...)
+		r.Displaces = append(r.Displaces, several.Submissions...)
 	} else if !r.isGroup() { // a group's submission still counts for the other members
-		r.displacedBy = chosen[0].ID
+		r.DisplacedBy = chosen[0].ID
 	}
 	return true
 }
 
 // isChosen reports whether the instructor has accepted a submission, or set its points, after the others had arrived.
 // A choice that a later one has replaced does not return when that one is outdated.
-func (s *recordSet) isChosen(r *StudentRecord, several decision.Entry) bool {
-	at := r.decision().ChosenAt
+func (s *recordSet) isChosen(r *Record, several decision.Entry) bool {
+	at := r.Decided().ChosenAt
 	isLater := func(id string) bool {
 		other := s.byID[id]
 		if id == r.ID || other == nil {
 			return false
 		}
-		decided := other.decision()
+		decided := other.Decided()
 		return other.arrived.After(at) || decided.ChosenAt.After(at) && decided.Seen.HasAnswer(several.Key())
 	}
 	if r.Result == nil || slices.ContainsFunc(several.Submissions, isLater) {
 		return false
 	}
-	answered := r.outcome().Answered
+	answered := r.Outcome().Answered
 	if slices.Contains(answered, several.Key()) {
 		return true
 	}
 	// Points for a student without a submission may have been set in ignorance of one under another id. Releases up to
 	// 2.0.0 listed that as a match to check.
-	return r.Result.PointsSet && (r.hasProgram() || slices.Contains(answered, string(decision.KindMatch)))
-}
-
-// RunBatch is the advice for work that is only in Moodle, if batch reads its web service.
-const RunBatch = "run isrgrade batch"
-
-// aboutOtherWork returns the function that asks about the entries of a kind, which do not name their student.
-func aboutOtherWork(kind decision.EntryKind) func(StudentRecord) []Question {
-	return func(r StudentRecord) (all []Question) {
-		for _, e := range r.Entries {
-			if e.Kind != kind || kind == decision.KindUngraded && r.hasSeen(e.Detail) {
-				continue
-			}
-			if kind == decision.KindNotDownloaded && r.isFromMoodle {
-				e.Advice = RunBatch
-			}
-			q := question(e.Key(), r.message(e.Problem, e.Advice))
-			q.Folder = e.Folder
-			q.IsOneOfSeveral = kind == decision.KindSeveral
-			// The entry of a student without a submission already gives these two reasons against a zero.
-			q.isUnlisted = r.Result == nil && (kind == decision.KindNamed || kind == decision.KindNotDownloaded)
-			all = append(all, q)
-		}
-		return all
-	}
+	return r.Result.PointsSet && (r.HasProgram() || slices.Contains(answered, string(decision.KindMatch)))
 }
 
 // hasSeen reports whether the files with a digest are the graded ones, or a row was accepted despite them.
-func (r StudentRecord) hasSeen(digest string) bool {
-	return digest == r.files || slices.ContainsFunc(r.Rows, func(row uploaded.Row) bool {
+func (r Record) hasSeen(digest string) bool {
+	return digest == r.Facts.Files || slices.ContainsFunc(r.Rows, func(row uploaded.Row) bool {
 		return row.Accepted != nil && strings.Contains(row.Accepted.Ungraded, digest)
 	})
 }
 
 // ungradedWork returns the value of [Conclusion.Ungraded].
-func (r StudentRecord) ungradedWork() string {
+func (r Record) ungradedWork() string {
 	var details []string
 	for _, e := range r.Entries {
 		if e.Kind == decision.KindUngraded || e.Kind == decision.KindNamed {
@@ -181,4 +156,14 @@ func (r StudentRecord) ungradedWork() string {
 	}
 	slices.Sort(details)
 	return strings.Join(slices.Compact(details), "") + r.ungradedCommits() + r.SupersededBy
+}
+
+// ungradedCommits identifies the later work that a student's clones have, or returns "" if there is none.
+func (r Record) ungradedCommits() string {
+	var commits strings.Builder
+	commits.WriteString(strings.Join(r.Version.LaterCommits(), ""))
+	for _, second := range r.SecondRepositories {
+		commits.WriteString(second.Version.Commit)
+	}
+	return commits.String()
 }

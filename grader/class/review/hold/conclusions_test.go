@@ -1,9 +1,9 @@
-package attention
+package hold
 
 import "testing"
 
 func TestASecondSubmissionHoldsItsAuthorButNotAGroup(t *testing.T) {
-	all := Conclusions{"5": {Hold: Hold{{IsOneOfSeveral: true}}}, "6": {Hold: Hold{{Problem: "handed in again"}}}}
+	all := Conclusions{"5": {Hold: Hold{{Kind: Several}}}, "6": {Hold: Hold{{Kind: Newer}}}}
 	for _, test := range []struct {
 		name    string
 		ids     []string

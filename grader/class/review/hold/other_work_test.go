@@ -1,4 +1,4 @@
-package attention
+package hold
 
 import (
 	"slices"
@@ -18,8 +18,8 @@ func adasSubmissions(id string) decision.Entry {
 	return decision.OneOfSeveral(id, []string{"ada", "ada-2"})
 }
 
-func classWithTwoOfAda() Index {
-	var class Index
+func classWithTwoOfAda() Class {
+	var class Class
 	for _, id := range []string{"ada", "ada-2", "ben"} {
 		class.Summaries = append(class.Summaries, summary.Summary{ID: id, Program: id + ".c", Score: 8000, MaxScore: 10000})
 	}
@@ -28,35 +28,35 @@ func classWithTwoOfAda() Index {
 	return class
 }
 
-func acceptsAt(id string, hour int) func(*Index) {
-	return func(class *Index) {
+func acceptsAt(id string, hour int) func(*Class) {
+	return func(class *Class) {
 		seen := decision.Facts{SheetEntries: []string{adasSubmissions(id).Key()}}
 		class.Notices.Decisions[id] = decision.Decision{Seen: seen, ChosenAt: atHour(hour)}
 	}
 }
 
-func arrivesAt(id string, hour int) func(*Index) {
-	return func(class *Index) { class.Notices.Arrived = decision.Arrivals{id: atHour(hour)} }
+func arrivesAt(id string, hour int) func(*Class) {
+	return func(class *Class) { class.Notices.Arrived = decision.Arrivals{id: atHour(hour)} }
 }
 
 func atHour(hour int) time.Time { return time.Date(2027, time.January, 1, hour, 0, 0, 0, time.UTC) }
 
 func TestWhichOfAStudentsSubmissionsCounts(t *testing.T) {
-	type steps = []func(*Index)
-	setsPoints := func(class *Index) { class.Summaries[0].PointsSet = true }
-	hasNoFiles := func(class *Index) { class.Summaries[0].Program = "" }
-	wasMatched := func(class *Index) {
+	type steps = []func(*Class)
+	setsPoints := func(class *Class) { class.Summaries[0].PointsSet = true }
+	hasNoFiles := func(class *Class) { class.Summaries[0].Program = "" }
+	wasMatched := func(class *Class) {
 		class.Notices.Decisions["ada"] = decision.Decision{
 			Seen: decision.Facts{Entries: []string{string(decision.KindMatch)}},
 		}
 	}
-	isGone := func(class *Index) { class.Summaries = class.Summaries[1:] }
-	isUngraded := func(class *Index) { class.Notices.WithoutResult = []string{"ada"} }
-	acceptedInOldRelease := func(class *Index) {
+	isGone := func(class *Class) { class.Summaries = class.Summaries[1:] }
+	isUngraded := func(class *Class) { class.Notices.WithoutResult = []string{"ada"} }
+	acceptedInOldRelease := func(class *Class) {
 		seen := decision.Facts{Entries: []string{"several: ada, ada-2"}}
 		class.Notices.Decisions["ada"] = decision.Decision{Seen: seen, ChosenAt: atHour(2)}
 	}
-	isRescored := func(class *Index) {
+	isRescored := func(class *Class) {
 		decided := class.Notices.Decisions["ada-2"]
 		decided.Now.Score = "50"
 		class.Notices.Decisions["ada-2"] = decided
@@ -88,13 +88,11 @@ func TestWhichOfAStudentsSubmissionsCounts(t *testing.T) {
 				step(&class)
 			}
 			counts, isOpen := "", false
-			for _, score := range class.Scores() {
-				if score.IsSet {
-					counts += score.ID
+			for _, r := range class.Records() {
+				if r.Displaces != nil || r.Result != nil && r.Result.PointsSet && r.DisplacedBy == "" {
+					counts += r.ID
 				}
-			}
-			for _, r := range Records(class) {
-				isOpen = isOpen || r.ID == "ada-2" && Conclude(*r).Hold != nil
+				isOpen = isOpen || r.ID == "ada-2" && r.Hold() != nil
 			}
 			if counts != test.counts || isOpen != test.isOpen {
 				t.Errorf("%q counts, and ada-2 is held: %t", counts, isOpen)
@@ -104,11 +102,11 @@ func TestWhichOfAStudentsSubmissionsCounts(t *testing.T) {
 }
 
 func TestAGroupsSubmissionStillCountsIfAMembersOwnIsChosen(t *testing.T) {
-	for name, group := range map[string]func(*Index){
-		"the download names the members": func(class *Index) {
+	for name, group := range map[string]func(*Class){
+		"the download names the members": func(class *Class) {
 			class.Notices.Members = map[string][]students.Member{"ada-2": make([]students.Member, 2)}
 		},
-		"a sheet has a row for each": func(class *Index) {
+		"a sheet has a row for each": func(class *Class) {
 			class.Notices.Sheets.Rows = uploaded.Rows{{ID: "ada-2"},
 				{ID: "ada-2"}}
 		},
@@ -116,8 +114,8 @@ func TestAGroupsSubmissionStillCountsIfAMembersOwnIsChosen(t *testing.T) {
 		class := classWithTwoOfAda()
 		acceptsAt("ada", 2)(&class)
 		group(&class)
-		for _, r := range Records(class) {
-			if r.displacedBy != "" {
+		for _, r := range class.Records() {
+			if r.DisplacedBy != "" {
 				t.Errorf("%s: %s does not count", name, r.ID)
 			}
 		}
@@ -126,7 +124,7 @@ func TestAGroupsSubmissionStillCountsIfAMembersOwnIsChosen(t *testing.T) {
 
 func TestTwoRowsMakeAGroupOnlyIfTheyAreOfTwoStudents(t *testing.T) {
 	for second, want := range map[string]bool{"ada": false, "ben": true} {
-		r := StudentRecord{Rows: uploaded.Rows{{Keys: []string{"ada"}}, {Keys: []string{second}}}}
+		r := Record{Rows: uploaded.Rows{{Keys: []string{"ada"}}, {Keys: []string{second}}}}
 		if got := r.isGroup(); got != want {
 			t.Errorf("ada and %s are a group: %t", second, got)
 		}
@@ -161,23 +159,23 @@ func TestOnlyASubmissionWithAResultInThisFolderDisplacesAnother(t *testing.T) {
 }
 
 func TestWhenASubmissionThatNamesAStudentIsSomebodyElses(t *testing.T) {
-	decided := func(isAccepted bool, key string) *StudentRecord {
+	decided := func(isAccepted bool, key string) *Record {
 		seen := decision.Facts{Entries: []string{key}}
 		if !isAccepted {
 			seen.Unanswered = seen.Entries
 		}
-		return &StudentRecord{Decision: &decision.Decision{Seen: seen}}
+		return &Record{Decision: &decision.Decision{Seen: seen}}
 	}
 	for _, test := range []struct {
 		name   string
-		record *StudentRecord
+		record *Record
 		want   bool
 	}{
-		{"nothing is known of it", new(StudentRecord), false},
-		{"it has its own row", &StudentRecord{Rows: uploaded.Rows{{}}}, true},
+		{"nothing is known of it", new(Record), false},
+		{"it has its own row", &Record{Rows: uploaded.Rows{{}}}, true},
 		{"it is left out of the roster", decided(true, decision.KeyNotInRoster), true},
 		{"it is left out of the sheet", decided(true, decision.KeyNotInSheet), true},
-		{"a copy of the results says that it is decided", &StudentRecord{Result: &summary.Summary{IsDecided: true}}, true},
+		{"a copy of the results says that it is decided", &Record{Result: &summary.Summary{IsDecided: true}}, true},
 		{"only its zero is accepted", decided(true, decision.KeyZero), false},
 		{"it only has a deduction", decided(false, decision.KeyNotInRoster), false},
 	} {
@@ -203,14 +201,11 @@ func TestWhenFilesThatNoRunHasGradedAreAskedAbout(t *testing.T) {
 		{"it was accepted before they came", "old", decision.KindUngraded, acceptedDespite(""), 1},
 		{"another kind of entry has that detail", "new", decision.KindNamed, nil, 1},
 	} {
-		r := StudentRecord{files: test.graded, Rows: test.rows}
+		r := Record{Facts: decision.Facts{Files: test.graded}, Rows: test.rows}
 		r.Entries = []decision.Entry{{Kind: test.kind, Detail: "new"}, {Kind: decision.KindMatch, Detail: "other"}}
-		got := aboutOtherWork(test.kind)(r)
+		got := r.otherWork()
 		if len(got) != test.want || r.ungradedWork() != "new" {
 			t.Errorf("%s: asks %+v about the work %q", test.name, got, r.ungradedWork())
-		}
-		if len(got) > 0 && got[0].isUnlisted != (test.kind == decision.KindNamed) {
-			t.Errorf("%s: is left to the entry about the missing submission: %t", test.name, got[0].isUnlisted)
 		}
 	}
 }
@@ -228,7 +223,7 @@ func TestOnlyItsOwnKindOfAnswerRemovesAnEntryAboutOtherWork(t *testing.T) {
 		test.entry.ID = "ada"
 		class.Notices.Sheets.SheetEntries = []decision.Entry{test.entry}
 		class.Notices.Sheets.Rows = uploaded.Rows{{ID: "ben"}}
-		for _, r := range Records(class) {
+		for _, r := range class.Records() {
 			if r.ID == "ada" && len(r.Entries) != 1 {
 				t.Errorf("%s has removed a doubtful match", test.name)
 			}
@@ -242,17 +237,17 @@ func TestNobodyIsHeldForASubmissionThatHasLeftNoRecord(t *testing.T) {
 		acceptsAt(accepted, 2)(&class)
 		class.Summaries = slices.Delete(class.Summaries, 1, 2)
 		class.Notices.Sheets.SheetEntries = []decision.Entry{adasSubmissions("ada")}
-		if got := Conclude(*Records(class)[0]); got.Hold != nil {
-			t.Errorf("after %s was accepted, ada is held: %s", accepted, got.Hold.Reason())
+		if got := class.Records()[0].Hold(); got != nil {
+			t.Errorf("after %s was accepted, ada is held: %s", accepted, got[0].Kind)
 		}
 	}
 }
 
 func TestAGroupDoesNotTakeTheNameOfTheOnlyMemberInASheet(t *testing.T) {
-	class := Index{Summaries: []summary.Summary{{ID: "red", Name: "Team Red", Program: "red.c"}}}
+	class := Class{Summaries: []summary.Summary{{ID: "red", Name: "Team Red", Program: "red.c"}}}
 	class.Notices.Members = map[string][]students.Member{"red": make([]students.Member, 2)}
 	class.Notices.Sheets.Rows = uploaded.Rows{{ID: "red", Name: "Ada Ash"}}
-	if got := Records(class)[0].Name; got != "Team Red" {
+	if got := class.Records()[0].Name; got != "Team Red" {
 		t.Errorf("got the name %q", got)
 	}
 }
