@@ -34,7 +34,7 @@ func storiesOfRemarks() map[string][]heldStep {
 		},
 		"a deduction from older files": {
 			{grade("ada.sh", other), free}, {grade("ada.sh", right), ada}, {deduct("ada"), ada},
-			{heldClass.batch, ada}, {grade("ada.sh", other), "90 0 100"},
+			{heldClass.batch, ada}, {grade("ada.sh", other), ada}, {accept("ada"), "90 0 100"},
 		},
 		"a deduction from an unmatched file": {{grade("Ada Ash 2nd.sh", other), ada}, {deduct("Ada Ash 2nd"), ada}},
 	}

@@ -93,7 +93,7 @@ func (m *historyModel) checkStudent(r *rapid.T, list attention.Attention, id str
 	pending := now.files != "" && command.Program != m.graded[id]
 	undecided := !slices.ContainsFunc(command.seen, func(seen visibleFacts) bool { return seen.files == now.files }) &&
 		!pending
-	outdated := command.order > 0 && !command.isAbout(now)
+	outdated := effect.ChangesGrade() && !command.isAbout(now) // An acceptance just lapses.
 	failed := now.score == string(result.JudgeError) && effect.Points == nil
 	measured, err := strconv.ParseFloat(now.score, 64)
 	isLow := err == nil && measured < 30
@@ -115,10 +115,9 @@ func (m *historyModel) checkStudent(r *rapid.T, list attention.Attention, id str
 // checkSheet checks the list of "grades fill".
 func (m *historyModel) checkSheet(r *rapid.T, list attention.Attention, statuses map[string]decision.Status) {
 	for id, status := range statuses {
-		var noStatus decision.Status
 		decision := m.commands[id]
 		wasSeen := slices.Contains(decision.statuses, status) || slices.ContainsFunc(decision.seen, func(seen visibleFacts) bool { return seen.status == status })
-		isNews := decision.order > 0 && !wasSeen || decision.order == 0 && status != noStatus
+		isNews := !wasSeen && (decision.ChangesGrade() || status.Late.IsLate() || status.Draft)
 		if isNews && m.last[id].files != "" && !isListed(list, "", id) {
 			r.Fatalf("%s is not listed, though the sheet says %+v and the decision is %+v: %v", id, status, decision, list)
 		}

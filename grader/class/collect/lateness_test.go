@@ -110,7 +110,7 @@ func TestGradescopesCourseTellsOnlyTheLatenessOfTheSubmissionWithItsTime(t *test
 
 func TestARosterTellsOnlyTheLatenessOfTheVersionThatItNames(t *testing.T) {
 	const gradescope = "SID,Submission ID,Lateness (H:M:S)\n7,19,42:53:07\n"
-	const classroom = "id,late,commit\n7,yes,https://github.example/c/ada/commit/bbbbbbb123\n"
+	const classroom = "id,late,commit,submitted_at\n7,yes,https://github.example/c/ada/commit/bbbbbbb123,\n"
 	for name, test := range map[string]struct {
 		roster     string
 		submission students.Student
@@ -122,7 +122,7 @@ func TestARosterTellsOnlyTheLatenessOfTheVersionThatItNames(t *testing.T) {
 		"a renamed folder":    {gradescope, students.Student{Program: "7"}, "1 day 18 hours 53 mins 7 secs late"},
 		"the same commit":     {classroom, students.Student{Version: students.Version{Commit: "bbbbbbb123"}}, "late"},
 		"an older commit":     {classroom, students.Student{Version: students.Version{Commit: "aaaaaaa123"}}, ""},
-		"more than a mark":    {"id,late\n7,2d\n", students.Student{Late: late.Marked()}, "2 days late"},
+		"more than a mark":    {gradescope, students.Student{Late: late.Marked()}, "1 day 18 hours 53 mins 7 secs late"},
 		"an empty cell":       {"id,late\n7,\n", students.Student{Late: late.Marked()}, "late"},
 	} {
 		roster, err := ParseRoster("roster.csv", []byte(test.roster))

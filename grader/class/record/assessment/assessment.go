@@ -27,6 +27,7 @@ type Assessment struct {
 	DecidedLate   late.Lateness // what the instructor has set in place of Late, if anything
 
 	DecisionNote string // the note of the decision, or else a short description of it
+	Remark       string // the same, but without what the steps say; it is not stored
 	PointsSet    bool   // whether the decision sets the score directly, whatever was measured
 	Reviewed     bool   // whether the instructor has checked the submission and its measured score
 }

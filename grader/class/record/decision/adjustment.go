@@ -72,6 +72,15 @@ func (a Adjustment) effects(graded, deducted string) string {
 	return cmp.Or(strings.Join(parts, ", "), "a note")
 }
 
+// remark returns the value of [assessment.Assessment.Remark].
+func (a Adjustment) remark() string {
+	rest := Adjustment{Late: a.Late, Program: a.Program}
+	if a.Note != "" || !rest.ChangesGrade() {
+		return a.Note
+	}
+	return rest.String()
+}
+
 func (a Adjustment) quotedNote() string {
 	if a.Note == "" {
 		return ""
@@ -104,6 +113,7 @@ func (a Adjustment) Apply(r assessment.Assessment, terms Terms) assessment.Asses
 	a.Reviewed = false // It is for the instructor, and must not affect the result.
 	if a != (Adjustment{}) {
 		r.DecisionNote = cmp.Or(a.Note, a.In(terms.Total).String())
+		r.Remark = a.remark()
 	} else if final.steps == nil {
 		return r
 	}

@@ -113,7 +113,7 @@ func TestAGroupHasTheRangeOfItsMembers(t *testing.T) {
 		{By(Day), By(Day), "1 day late", true},
 		{By(Day), Lateness{}, "1 day late", true},
 		{Lateness{}, By(Day), "1 day late", true},
-		{FromCell("N/A"), By(Day), "1 day late", true},
+		{FromCell("N/A"), By(Day), "", false},
 		{By(0), By(Day), "up to 1 day late", true},
 		{By(2 * Day), By(Day), "1 day to 2 days late", true},
 		{By(0), By(Day).AtMost(), "up to 1 day late", false},

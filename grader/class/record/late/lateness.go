@@ -124,6 +124,8 @@ func (l Lateness) Range() string {
 	switch {
 	case l.Max == 0:
 		return ""
+	case l.Max == Forever && !l.IsLate():
+		return "may be late"
 	case l.Max == Forever:
 		return cmp.Or(l.Words, "late")
 	case l.IsOfGroup && l.Min > 0:

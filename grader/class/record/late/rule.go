@@ -1,6 +1,11 @@
 package late
 
-import "isrgrade/grader/result"
+import (
+	"cmp"
+	"strings"
+
+	"isrgrade/grader/result"
+)
 
 // A Rule says what late work costs. It is the key "late" of grading.yaml.
 type Rule struct {
@@ -48,4 +53,28 @@ func (r *Rule) Takes(d Duration) result.Points {
 		return result.Hundred
 	}
 	return min(result.Hundred, r.Deduct*result.Points(r.Periods(d)))
+}
+
+// String states the rule in one sentence, as the pages do.
+func (r Rule) String() string {
+	var parts []string
+	if r.Deduct > 0 {
+		amount := r.Deduct.String() + " of the points"
+		if r.IsPercent {
+			amount = r.Deduct.String() + "% of all points"
+		}
+		parts = append(parts, "loses "+amount+" for each started "+strings.TrimPrefix(r.Per.String(), "1 "))
+	}
+	switch r.Until {
+	case Forever:
+	case 0:
+		parts = []string{"gets no points"}
+	default:
+		parts = append(parts, "gets no points after "+r.Until.String())
+	}
+	grace := ""
+	if r.Grace > 0 {
+		grace = ", counted from " + r.Grace.String() + " after the due date"
+	}
+	return "Late work " + cmp.Or(strings.Join(parts, " and "), "loses no points") + grace + "."
 }

@@ -84,3 +84,17 @@ func TestWhatARuleTakesDoesNotDependOnTheTotal(t *testing.T) {
 		}
 	}
 }
+
+func TestARuleIsStatedInOneSentence(t *testing.T) {
+	for want, rule := range map[string]Rule{
+		"Late work loses 10% of all points for each started day and gets no points after 3 days, " +
+			"counted from 15 mins after the due date.": {1000, true, Day, 15 * Minute, 3 * Day},
+		"Late work loses 2 of the points for each started hour.": {Deduct: 200, Per: Hour, Until: Forever},
+		"Late work gets no points.":                              {Deduct: 200, Per: Day},
+		"Late work loses no points.":                             {Per: Day, Until: Forever},
+	} {
+		if got := rule.String(); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}

@@ -9,8 +9,8 @@ import (
 // A Version is what a download tells about which of a student's submissions it holds. The zero value means that it
 // tells nothing, as in Moodle's, where only the worksheet has a date.
 type Version struct {
-	// Moodle identifies the work in Moodle's web service, and Changed is when its newest attempt last changed, in
-	// Unix time.
+	// Moodle identifies the work in Moodle's web service, and Changed is when its newest attempt last changed, or when
+	// Gradescope got it, in Unix time.
 	Moodle  string `json:"moodle,omitempty"`
 	Changed int64  `json:"changed,omitempty"`
 	Attempt int    `json:"attempt,omitempty"` // the number of the attempts before this one

@@ -83,7 +83,7 @@ func (c Concern) heldText() string {
 	if len(held) == 0 {
 		return ""
 	}
-	if c.Entries[0].Others != nil {
+	if len(c.Entries[0].Others) > 0 {
 		held = c.Entries[0].Others
 	}
 	subject, object := "the score of "+held[0]+" is", "it"

@@ -13,6 +13,7 @@ import (
 	"strings"
 	"sync"
 
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/report/attention"
 	"isrgrade/grader/class/review/summary"
 	"isrgrade/grader/internal/copies"
@@ -69,6 +70,7 @@ type indexView struct {
 	Remarks          []string
 	Missing          []missingView
 	Decisions        []decisionView
+	LateRule         *late.Rule
 	HasOutputFaults  bool // whether faults of output cost any submission points
 }
 
@@ -82,10 +84,9 @@ type person struct {
 // decisionView is a score that the instructor has changed by hand.
 type decisionView struct {
 	person
-	Measured, Final result.Points
-	Note            string
-	IsAbsent        bool
-	IsJudgeError    bool // nothing was measured
+	Steps []string // see [stepsOf]
+	Final result.Points
+	Note  string
 }
 
 // countView is a group of submissions, drawn as a bar.
@@ -133,7 +134,6 @@ type rowView struct {
 	Passed   bool
 	Score    string   // "" if there is none
 	Steps    []string // the remarks below the score; see stepsOf and markHeld
-	IsLate   bool
 	IsAbsent bool
 	Cells    []stageCell
 	Mistakes []tag
@@ -179,6 +179,7 @@ func newIndexView(frame webpage.Frame, index attention.Index) indexView {
 	view.HasOutputFaults = slices.ContainsFunc(class, func(s summary.Summary) bool { return s.LostToOutput > 0 })
 	view.Unfinished = countViews(byUnfinishedStage(class), people)
 	view.Missing = missingViews(index)
+	view.LateRule = index.Notices.Terms.Rule
 	view.Remarks = index.Remarks()
 	list := attention.NeedsAttention(index).ByStudent()
 	view.Attention, view.Decisions = concernViews(list, people), decisionViews(class, people)
@@ -199,9 +200,7 @@ func decisionViews(class []summary.Summary, people []person) []decisionView {
 	for i, submission := range class {
 		if submission.GradedScore != nil && submission.Override != "" {
 			views = append(views, decisionView{
-				person: people[i], Measured: *submission.GradedScore, Final: submission.Score,
-				Note:     submission.Override,
-				IsAbsent: submission.IsAbsent(), IsJudgeError: submission.Verdict == result.JudgeError,
+				person: people[i], Steps: stepsOf(submission), Final: submission.Score, Note: submission.Remark,
 			})
 		}
 	}
@@ -294,8 +293,8 @@ func rowViews(class []summary.Summary, people []person, stages []summary.StageSc
 	for i, submission := range class {
 		rows[i] = rowView{
 			person: people[i], Verdict: verdictText(submission), Steps: stepsOf(submission),
-			IsLate: submission.Late.IsLate(), Passed: submission.Verdict == result.Accepted,
-			Cells: stageCells(submission, stages), Note: submission.Note,
+			Passed: submission.Verdict == result.Accepted,
+			Cells:  stageCells(submission, stages), Note: submission.Note,
 			Mistakes: faultIDs(submission), IsAbsent: submission.IsAbsent(),
 		}
 		if submission.HasScore() {
@@ -305,9 +304,12 @@ func rowViews(class []summary.Summary, people []person, stages []summary.StageSc
 	return rows
 }
 
-// stepsOf returns the arithmetic that the table shows below a score. It starts from the stages' cells, which have the
-// points without the faults of output.
+// stepsOf returns what the table shows below a score: how late the work counts, and the arithmetic. That starts from
+// the stages' cells, which have the points without the faults of output.
 func stepsOf(s summary.Summary) (texts []string) {
+	if s.Lateness().IsLate() {
+		texts = append(texts, s.Lateness().String())
+	}
 	if s.LostToOutput > 0 {
 		texts = append(texts, s.LostToOutput.String()+" lost to output")
 	}

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"isrgrade/grader/class/record/assessment"
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/report"
 )
 
@@ -11,7 +12,7 @@ import (
 func PageOptionsOf(a assessment.Assessment) report.PageOptions {
 	a.Late.Words = "" // They may be a remark of the instructor's, even about another member of the group.
 	options := report.PageOptions{
-		Title: a.DisplayName(), Commit: a.Commit, FinalScore: a.FinalScore, DecisionNote: a.DecisionNote,
+		Title: a.DisplayName(), Commit: a.Commit, FinalScore: a.FinalScore, DecisionNote: a.Remark,
 		Facts: append([]report.Fact{{Name: "Submission", Value: a.ID}}, lateFacts(a)...),
 	}
 	if a.Late.HasPenalty && a.Late.IsLate() {
@@ -22,16 +23,26 @@ func PageOptionsOf(a assessment.Assessment) report.PageOptions {
 		if step.IsOfRule() {
 			text += " (" + a.Lateness().String() + ")"
 		}
+		if step.Kind == assessment.SetByHand { // The page adds the points.
+			text = "set by hand"
+		}
 		options.Steps = append(options.Steps, report.ScoreStep{Text: text, Score: step.To, Remark: step.Remark()})
 	}
 	return options
 }
 
 func lateFacts(a assessment.Assessment) []report.Fact {
+	howLate := a.Lateness().String()
+	switch {
+	case a.Steps.OfRule().Kind != "": // That step says it.
+		howLate = ""
+	case howLate != "" && a.Lateness().Max == late.Forever:
+		howLate = "yes"
+	}
 	return []report.Fact{
 		{Name: "Due", Value: timeText(a.Late.Due)},
 		{Name: "Handed in", Value: timeText(a.Late.HandedIn)},
-		{Name: "Late", Value: a.Lateness().String()},
+		{Name: "Late", Value: howLate},
 	}
 }
 

@@ -240,6 +240,9 @@ func (w writer) render(page io.Writer, r assessment.Assessment) error {
 		const note = "These points may be those of an earlier version. The rest of this page is about the latest one."
 		options.ScoreNote = wording.JoinWith(" ", note, options.ScoreNote)
 	}
+	if rule := w.Run.Late; rule != nil && r.Lateness().IsLate() {
+		options.ScoreNote = wording.JoinWith(" ", rule.String(), options.ScoreNote)
+	}
 	return withChecksum(page, func(page io.Writer) error { return w.page(page, r.Result, options) })
 }
 

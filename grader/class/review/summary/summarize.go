@@ -26,7 +26,7 @@ func Of(a assessment.Assessment) Summary {
 		FailsUnscored: wording.FailsUnscored(r), Flaky: r.Flaky != nil, Dialect: r.Dialect, OtherDialect: r.OtherDialect,
 		OtherTrack: r.ForOtherTrack(), HasOtherSettings: r.FolderSettings != nil && r.FolderSettings.Differs != nil,
 		Behavior: r.Behavior, Cause: causeOfZero(a, shown), GradedFile: r.GradedFile, Doubts: a.Doubts,
-		Override: a.DecisionNote, PointsSet: a.PointsSet, Starter: r.Starter,
+		Override: a.DecisionNote, Remark: a.Remark, PointsSet: a.PointsSet, Starter: r.Starter,
 		DecidedLate: a.DecidedLate, Steps: a.Steps, ScoreIfLatest: a.ScoreIfLatest,
 	}
 	if a.FinalScore != nil {

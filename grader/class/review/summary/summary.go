@@ -62,6 +62,7 @@ type Summary struct {
 	Doubts                []result.Doubt // questions for the instructor, such as which file counts
 	GradedScore           *result.Points // the measured score; nil if there is neither a step nor a decision
 	Override              string         // the instructor's note on the decision
+	Remark                string         // see [assessment.Assessment.Remark]
 	PointsSet             bool           // whether the decision sets the score directly
 	IsDecided             bool           // whether the instructor has accepted this result, or set points for it
 	Starter               bool           // whether the program prints the same output as the starter code
