@@ -85,6 +85,18 @@ func TestNoOtherAnswerAcceptsACurve(t *testing.T) {
 	}
 }
 
+func TestReplaceWritesAGradeThatTheGradebookHasLost(t *testing.T) {
+	c, ada, ben := newGradedClass(t, fakemoodle.Settings{})
+	c.send(true)
+	c.site.Reenroll(ada)
+	c.site.Reenroll(ben)
+	c.wantNote(c.send(false), moodleroute.GradebookDiffers)
+	c.want(ada, "100/ 0 [feedback.html]")
+	c.send(true, "u5", "u6")
+	c.want(ada, "100/100 0 [feedback.html]")
+	c.want(ben, "0/0 0 []")
+}
+
 func TestWithoutADueDateNoZeroComesBeforeTheCutOffDate(t *testing.T) {
 	c, _, ben := newGradedClass(t, fakemoodle.Settings{CutOff: time.Now().Add(time.Hour)})
 	c.site.Change(func(s *fakemoodle.Settings) { s.Due = time.Time{} })

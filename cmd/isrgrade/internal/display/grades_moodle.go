@@ -74,6 +74,9 @@ func describeWrite(w moodleroute.Write, it gradeplan.Item) string {
 		old = it.Grade.Points.String()
 	}
 	text := planreport.Label(it) + ": " + old + " -> " + it.Write.String()
+	if it.Status.IsLostInGradebook {
+		text += "; the gradebook has lost the grade"
+	}
 	if w.UsesEmptyAttempt {
 		text += "; this uses up an attempt in which nothing was handed in"
 	}
@@ -112,6 +115,7 @@ func MoodleVerification(out io.Writer, r, listed moodleroute.Result, book grades
 	}
 	l.writeNotes(slices.DeleteFunc(slices.Clone(r.Unsent), isListed))
 	l.writeNotes(r.Arrival)
+	l.offerLostGrades(r)
 	for _, d := range unmatched {
 		l.line("%s has %s in the results, but Moodle does not list that student for you.", d.Student, d.Score)
 	}
@@ -141,6 +145,19 @@ func MoodleSurprises(out io.Writer, r moodleroute.Result, book grades.Grades, co
 		l.offer("To leave Moodle as it then is", Verify, "--accept", strings.Join(ids, ","))
 		const sentence = "To go on sending, with the final score in place of any other grade"
 		l.offer(sentence, Write, "--replace", strings.Join(ids, ","))
+	}
+}
+
+// offerLostGrades offers the command that saves the scores again which the assignment has, and the gradebook lacks.
+func (l differenceList) offerLostGrades(r moodleroute.Result) {
+	var ids []string
+	for _, it := range r.Plan.Items {
+		if it.Status.IsLostInGradebook && it.HasScore && !it.IsAccepted && r.Surprises == nil {
+			ids = append(ids, it.Key())
+		}
+	}
+	if ids != nil {
+		l.offer("To write them again", Write, "--replace", strings.Join(ids, ","))
 	}
 }
 

@@ -82,5 +82,6 @@ func (p *planner) holdsDraft(it *Item) bool {
 	base := p.recall(it.Ref).Base
 	isTakenBack := it.Grade.Points != nil && base.MayReplace(it.Grade) && !base.IsOfDraft(it.Grade)
 	grade := result.ScaleScore(score, outOf, p.Max, 0)
-	return isTakenBack || it.Status.Attempt > 0 || rules.Opens(it.Status.Attempt, grade)
+	usesUpAttempt := rules.Max >= 0 && rules.Opens(it.Status.Attempt, grade) // A negative number means no limit.
+	return isTakenBack || it.Status.Attempt > 0 || usesUpAttempt
 }

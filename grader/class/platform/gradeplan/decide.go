@@ -27,7 +27,7 @@ func (p *planner) decide(it *Item) bool {
 	switch {
 	case due == nil:
 		return false
-	case it.Has(*due):
+	case it.Has(*due) && !(it.IsReplaced && it.Status.IsLostInGradebook):
 		it.HasScore = true
 	case it.IsAccepted, it.hasScoreInEarlierAttempt():
 	case !it.IsReplaced && !it.stateIfDifferent().IsProtected() && p.mayLoseAttempt(it, *due):

@@ -97,12 +97,13 @@ func needsAttention(class Index, isFilling bool) Attention {
 			}
 		}
 	}
-	if !class.Notices.IsFromMoodle { // Moodle has said who handed in nothing
+	// Moodle has said who handed in nothing, and each command says by itself when to send.
+	if !class.Notices.IsFromMoodle {
 		doubtZeros(byKind, records, len(class.Notices.WithoutResult))
+		byKind[toUpload] = class.uploadReminder(isFilling)
 	}
 	byKind[notInSheet] = append(byKind[notInSheet], class.joinNotInSheet(withoutRow)...)
 	byKind[unmentioned] = joinUnmentioned(byKind[unmentioned])
-	byKind[toUpload] = class.uploadReminder(isFilling)
 	ofClass := classEntries(class)
 	var list Attention
 	for _, t := range allTopics() {
