@@ -30,11 +30,15 @@ func (u *Update) MatchLateness() {
 		}
 	}
 	previous := students.NewDirectory(s.Previous.Submissions)
+	rows := map[string]uploaded.Rows{}
+	for _, row := range s.Store.Rows {
+		rows[row.ID] = append(rows[row.ID], row)
+	}
 	all := map[string]late.Lateness{}
 	for _, submission := range s.Submissions {
 		before, _ := previous.Find(submission.ID)
 		submission.Late = s.withOwnCells(submission, cells)
-		all[submission.ID] = u.latenessOf(submission, before)
+		all[submission.ID] = u.latenessOf(submission, before, rows[submission.ID])
 	}
 	s.SetLateness(all)
 }
@@ -59,9 +63,9 @@ func (s *Session) withOwnCells(submission collect.Submission, cells map[string]s
 }
 
 // latenessOf completes the lateness of a submission with that of the last run, in which it was before.
-func (u *Update) latenessOf(submission collect.Submission, before students.Student) late.Lateness {
+func (u *Update) latenessOf(submission collect.Submission, before students.Student, rows uploaded.Rows) late.Lateness {
 	s, now := u.Session, submission.Late
-	last, row := s.Store.Shown[submission.ID], s.Store.Rows.MostChanged(submission.ID)
+	last, row := s.Store.Shown[submission.ID], rows.MostChanged(submission.ID)
 	if now.IsKnown {
 		now.Changes = row.Submission.Changes
 	}

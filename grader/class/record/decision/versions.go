@@ -25,7 +25,7 @@ func (s Store) replaced(id string, now Facts, at time.Time) []Version {
 		return nil
 	}
 	// If the last run had an old download, it has already recorded these files, with their own lateness.
-	wasOld := s.Rows.MostChanged(id).Submission.IsNewer && now.Upload == last.Upload
+	wasOld := now.Upload == last.Upload && s.Rows.MostChanged(id).Submission.IsNewer
 	if all := s.Versions[id]; wasOld && all != nil && last.Late.IsLaterThan(all[len(all)-1].Late) {
 		return nil
 	}

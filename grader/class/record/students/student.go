@@ -127,10 +127,11 @@ func JoinNames(members []Member) string {
 // WithDistinctIDs returns gaps, in which each missing student whose id is also that of a submission gets the id from
 // [OtherID]. It does not modify gaps, which may be nil.
 func WithDistinctIDs(gaps *RosterGaps, all []Student) *RosterGaps {
-	isTaken := func(person Person) bool {
-		at := Index(all, person.ID)
-		return at >= 0 && !all[at].IsAbsent()
+	taken := map[string]bool{}
+	for _, student := range slices.Backward(all) {
+		taken[student.ID] = !student.IsAbsent()
 	}
+	isTaken := func(person Person) bool { return taken[person.ID] }
 	if gaps == nil || !slices.ContainsFunc(gaps.Missing, isTaken) {
 		return gaps
 	}

@@ -175,15 +175,14 @@ func sayZeroByRule(r StudentRecord, _ hold.Reason) Question {
 		deduct = nil // It is older than the rule, and may be for the same lateness.
 	}
 	score := version.Score(deduct, r.Notices.Terms)
-	has, points, gives := "has", r.pointsArgument(score), ", which gives "+score.String()
+	has, points := "has", r.pointsArgument(score)
 	if !r.Notices.Terms.Rule.CostsTheSame(version.Late.Min, version.Late.Latest()) {
 		has = "may have been late too, and has at most"
 		points = anyNumber
-		gives = ""
 	}
 	q.Problem += fmt.Sprintf("; the earlier version %s %s points", has, score)
 	q.Options = slices.Insert(q.Options, 0, Option{
-		Text:  "to count the earlier version" + gives + ":",
+		Text:  "to count the earlier version:",
 		Flags: []string{"--points", points, "--note", "The earlier version counts"}, IsExample: points == anyNumber,
 	})
 	q.HasOwnChoices = true

@@ -101,7 +101,7 @@ func TestWhatAHoldOfLateWorkOffers(t *testing.T) {
 		},
 		"too late": {now: tooLate, want: []string{"20 by --late 0", "0 by --accept"}},
 		"too late, after punctual work": {
-			now: tooLate, earlier: &onTime, want: []string{"20 by --points 20" + count, "20 by --late 0", "0 by --accept"},
+			now: tooLate, earlier: &onTime, want: []string{"--points 20" + count, "20 by --late 0", "0 by --accept"},
 		},
 		"the earlier version has only a mark": {
 			now: tooLate, earlier: &mark, want: []string{"--points N" + count, "20 by --late 0", "0 by --accept"},
@@ -112,7 +112,7 @@ func TestWhatAHoldOfLateWorkOffers(t *testing.T) {
 		},
 		"a deduction for its lateness is not taken twice": {
 			seen: hour, now: tooLate, earlier: &hour, decided: deduct,
-			want: []string{"0 by --deduct 0", "18 by --points 18" + count, "17 by --late 0", "0 by --accept", "0 by --undo"},
+			want: []string{"0 by --deduct 0", "--points 18" + count, "17 by --late 0", "0 by --accept", "0 by --undo"},
 		},
 	} {
 		decided := *cmp.Or(test.decided, new(decision.Adjustment))
