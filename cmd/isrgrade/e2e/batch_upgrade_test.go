@@ -33,8 +33,8 @@ import (
 // From 3.0.0 on, decide has made every decision.
 // log.txtar, sheets.txtar, accepted.txtar and varied.txtar say how the folders with decisions, with filled sheets
 // and with hidden variations were made, penalty.txtar those with faults of output, twenty.txtar the one with
-// 20 points, late.txtar and sent.txtar those with late work, and exports.txtar, edition.txtar, edition2.txtar,
-// edition3.txtar and tracks.txtar the exports.
+// 20 points, late.txtar, ruled.txtar and sent.txtar those with late work, surprise.txtar the one of a send that
+// stopped, and exports.txtar, edition.txtar, edition2.txtar, edition3.txtar and tracks.txtar the exports.
 // Remove /tmp/course after writing an archive, because the folders remember that path and would read its files.
 func TestIntegrationFoldersOfEarlierReleasesKeepTheirScores(t *testing.T) {
 	tier.IntegrationAndEval(t)

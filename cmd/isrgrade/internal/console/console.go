@@ -9,7 +9,7 @@ import (
 )
 
 // Version is the release. The Makefile reads it from this line to name the archives.
-const Version = "3.1.0"
+const Version = "3.2.0"
 
 // TokenVariable is the environment variable with the user's token for Moodle.
 const TokenVariable = "MOODLE_TOKEN"
