@@ -72,7 +72,7 @@ bench-peers: build ## CPU time against check50 and problemtools on the same case
 
 ORACLE ?= 2000
 oracle: ## replay ORACLE fresh traces (default 2000) on Kafka's own classes; needs JDK 25 and Maven
-	ISRGRADE_ORACLE=$(ORACLE) $(GOTEST) --format standard-verbose -- -count=1 -timeout 2h -run 'KafkaItself' ./reference/kafka/oracle
+	CGO_ENABLED=0 ISRGRADE_ORACLE=$(ORACLE) $(GOTEST) --format standard-verbose -- -vet=off -count=1 -timeout 2h -run 'KafkaItself' ./reference/kafka/oracle
 
 audit: ## every combination of the integration tests, eval with SCALE=20, and 100,000 traces on Kafka's own classes; takes many hours
 	ISRGRADE_EXHAUSTIVE=1 $(MAKE) integration-tests

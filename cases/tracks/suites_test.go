@@ -192,3 +192,23 @@ func TestEveryCandidateIsAValidTrace(t *testing.T) {
 		})
 	})
 }
+
+// A trace without a reply would give points to a program that prints nothing. Short traces have the least room for one.
+func TestEvenTheShortestCandidateEndsWithAReply(t *testing.T) {
+	forEachExercise(t, func(t *testing.T, exercise *gen.Exercise) {
+		rapid.Check(t, func(t *rapid.T) {
+			options := gen.Options{
+				Seed:     rapid.Uint64().Draw(t, "seed"),
+				Commands: rapid.IntRange(2, 5).Draw(t, "commands"), // In kafka, the first one must be LEADER.
+			}
+			trace, err := gen.Candidate(exercise, options, rapid.IntRange(0, 1000).Draw(t, "index"))
+			if err != nil {
+				t.Fatal(err)
+			}
+			steps := trace.WithReplies().Steps
+			if len(steps) == 0 || len(steps) > options.Commands || len(steps[len(steps)-1].Replies) == 0 {
+				t.Fatalf("want 1 to %d commands, and a reply to the last:\n%s", options.Commands, trace.WithReplies())
+			}
+		})
+	})
+}

@@ -74,6 +74,20 @@ func TestNobodyIsWrittenAfterASurprise(t *testing.T) {
 	}
 }
 
+func TestASurpriseOfAnyMemberOfAGroupIsFound(t *testing.T) {
+	for victim := range 3 {
+		t.Run(fmt.Sprint("member ", victim), func(t *testing.T) {
+			c, ada, ben := newGradedClass(t, fakemoodle.Settings{Teams: true})
+			members := []int{ada, ben, c.site.Enroll(fakemoodle.Student{First: "Cy", Group: "Red"})}
+			c.mustBatch()
+			c.duringWrite(func() { c.site.Lock(members[victim], true) })
+			if found := c.surprises(gradeplan.Choices{}); len(found) != 1 {
+				t.Errorf("got %+v, want one surprise", found)
+			}
+		})
+	}
+}
+
 func TestOnlyAnAnswerForTheStudentEndsASurprise(t *testing.T) {
 	for name, answer := range map[string]gradeplan.Choices{
 		"accept":  {Verify: true, Accept: []string{"u5"}},

@@ -236,6 +236,10 @@ func draftSituations() map[string]situation {
 		"a draft after a draft":        {settings: single, isDraft: true, play: saveAfterGrade, ada: "0"},
 		"a draft would use an attempt": {settings: automatic, isDraft: true, play: reopenBen, ada: "-"},
 		"no row shows that it would":   {settings: automatic, isDraft: true, ada: "-", onlyByService: true},
+		"unlimited attempts are not used up": {
+			settings: fakemoodle.Settings{SubmitButton: true, Attempts: -1}, isDraft: true,
+			ada: "100 in attempt 2", onlyByService: true,
+		},
 		"that draft is accepted": {
 			settings: automatic, isDraft: true, ada: "100 in attempt 2",
 			play: func(c routedClass) {

@@ -21,11 +21,11 @@ import (
 )
 
 // A Session holds a locked output folder and the class's students during one call of batch.Run, merge.Run or
-// decide.Record. Each of these functions changes the results or the decisions in the session, and then calls
-// [Session.Publish] to write the reports.
+// decide.Record. Each of these functions changes the results or the decisions in the session, and then has it write
+// the reports.
 //
 // Each result is stored with a key, the digests of the submission and of the settings that it was graded with. The
-// result is up to date while that key equals the submission's key in the field keys.
+// result is up to date while that key equals the submission's key in the field Keys.
 type Session struct {
 	Scope    Scope // it never changes
 	Folder   folder.Folder
@@ -35,8 +35,8 @@ type Session struct {
 	Store    decision.Store    // the instructor's decisions, and what the last reports showed of each student
 	Stamp    decision.Stamp    // the time and user for the records that the session adds to the decision log
 
-	Class       []collect.Submission   // the submissions of all shards; see [session.setClass]
-	Submissions []collect.Submission   // the submissions of the plan's shard
+	Class       []collect.Submission   // the submissions of all shards; see [Session.SetClass]
+	Submissions []collect.Submission   // the submissions of the scope's shard
 	Key         journal.Key            // identifies this run's settings; Content, the digest of a submission, is empty
 	Keys        map[string]journal.Key // the key that each submission's result must have to be current, by id
 	IsMerge     bool
@@ -45,20 +45,21 @@ type Session struct {
 	rescored map[string]string // see [decision.Snapshot.Rescored]
 }
 
-func New(plan Scope, results *journal.Journal, previous manifest.Manifest, store decision.Store) *Session {
+// New returns a session for a scope, with what its output folder has stored.
+func New(scope Scope, results *journal.Journal, previous manifest.Manifest, store decision.Store) *Session {
 	s := &Session{
-		Scope: plan, Folder: folder.Folder(plan.Out), Journal: results, Previous: previous, Store: store,
+		Scope: scope, Folder: folder.Folder(scope.Out), Journal: results, Previous: previous, Store: store,
 		Keys: map[string]journal.Key{}, Arrived: decision.Arrivals{},
 	}
 	s.Stamp = decision.Stamp{Time: time.Now().UTC(), User: cmp.Or(os.Getenv("USER"), os.Getenv("USERNAME"))}
 	if current, err := user.Current(); err == nil {
 		s.Stamp.User = current.Username
 	}
-	s.SetClass(plan.Submissions)
+	s.SetClass(scope.Submissions)
 	return s
 }
 
-// SetClass sets the submissions. They differ from the plan's by the instructor's commands, which can choose a program,
+// SetClass sets the submissions. They differ from the scope's by the instructor's commands, which can choose a program,
 // or give points to a student without a submission.
 func (s *Session) SetClass(class []collect.Submission) {
 	s.Class = class
@@ -74,7 +75,7 @@ func (s *Session) HasResult(id string) bool {
 	return found && at.KeyDigest == s.Keys[id].Digest()
 }
 
-// IsGraded is like hasResult, but a judge error (a failure of the grader itself) does not count.
+// IsGraded is like [Session.HasResult], but a judge error (a failure of the grader itself) does not count.
 func (s *Session) IsGraded(id string) bool { return s.Journal.IsCurrent(id, s.Keys[id]) }
 
 // MeasuredResult reads the latest result of a submission from the journal, and adds the student's names and

@@ -1,12 +1,15 @@
 package autograde
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"pgregory.net/rapid"
 
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/late"
@@ -89,4 +92,26 @@ func gradeRightProgram(t *testing.T, metadata string) (score float64, output, lo
 		t.Fatalf("%v: %s", err, &text)
 	}
 	return got.Score, got.Output, forInstructor.String()
+}
+
+func TestAGroupHasTheLatestDueDateOfItsMembersInAnyOrder(t *testing.T) {
+	const classDay, handedIn = 4, 9
+	rapid.Check(t, func(t *rapid.T) {
+		var users []string
+		latest := 0
+		for _, day := range rapid.SliceOfN(rapid.IntRange(0, 8), 1, 4).Draw(t, "due days, or 0 for the class's") {
+			due := "null"
+			if day > 0 {
+				due = fmt.Sprintf(`"2027-01-0%dT08:00:00Z"`, day)
+			}
+			users = append(users, `{"assignment": {"due_date": `+due+`}}`)
+			latest = max(latest, cmp.Or(day, classDay))
+		}
+		const metadata = `{"created_at": "2027-01-0%dT08:00:00Z", "assignment": {"due_date": "2027-01-0%dT08:00:00Z"},
+			"users": [%s]}`
+		got := readLateness(fmt.Appendf(nil, metadata, handedIn, classDay, strings.Join(users, ",")))
+		if want := late.Duration(handedIn-latest) * late.Day; got.Min != want {
+			t.Fatalf("got %v, want %v", got.Min, want)
+		}
+	})
 }

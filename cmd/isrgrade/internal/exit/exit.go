@@ -76,7 +76,7 @@ func isUsage(err error) bool {
 		is[reference.ConflictError](err)
 }
 
-// ClassError converts an error from package class to a usage error if the user can correct it.
+// ClassError converts an error of a command for a class to a usage error if the user can correct it.
 func ClassError(err error) error {
 	unknown, isUnknown := errors.AsType[*students.UnknownIDError](err)
 	switch {

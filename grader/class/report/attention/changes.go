@@ -31,7 +31,7 @@ func sayStaleDecision(r StudentRecord, reason hold.Reason) Question {
 		switch {
 		case stale.Part == decision.AcceptancePart:
 			q.Options = append(q.Options, r.lateOption("to excuse the lateness", 0))
-		case stale.Part == decision.LatePart:
+		case stale.Part == decision.LatePart && r.Notices.Terms.Rule != nil:
 			q.Options = append(q.Options, anyLateOption())
 		case isScore && r.Decision.Deduct != nil:
 			const text = "to remove the deduction"

@@ -7,7 +7,6 @@ import (
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/result"
-	"isrgrade/internal/lists"
 	"isrgrade/internal/suggest"
 )
 
@@ -60,8 +59,9 @@ func (r StudentRecord) pointsArgument(score result.Points) string {
 	return score.String()
 }
 
-// optionChoices returns the commands for the options of the entries.
+// optionChoices returns the commands for the options of the entries. Several reasons may offer the same one.
 func (c Concern) optionChoices(out string) (all []Choice) {
+	isOffered := map[string]bool{}
 	for _, e := range c.Entries {
 		for _, option := range e.Options {
 			command := Decide{Out: out, IDs: []string{e.ID}, Flags: suggest.ShellWords(option.Flags)}
@@ -71,8 +71,11 @@ func (c Concern) optionChoices(out string) (all []Choice) {
 			} else if e.ID == "" {
 				command.IDs = []string{"ID"}
 			}
-			all = append(all, Choice{option.Text, command.line()})
+			if line := command.line(); !isOffered[line] {
+				isOffered[line] = true
+				all = append(all, Choice{option.Text, line})
+			}
 		}
 	}
-	return lists.Unique(all)
+	return all
 }
