@@ -199,13 +199,16 @@ func TestEvenTheShortestCandidateEndsWithAReply(t *testing.T) {
 		rapid.Check(t, func(t *rapid.T) {
 			options := gen.Options{
 				Seed:     rapid.Uint64().Draw(t, "seed"),
-				Commands: rapid.IntRange(2, 5).Draw(t, "commands"), // In kafka, the first one must be LEADER.
+				Commands: rapid.IntRange(1, 5).Draw(t, "commands"),
 			}
 			trace, err := gen.Candidate(exercise, options, rapid.IntRange(0, 1000).Draw(t, "index"))
 			if err != nil {
 				t.Fatal(err)
 			}
 			steps := trace.WithReplies().Steps
+			if len(steps) == 0 && exercise.ID == "kafka" {
+				return // Its first LEADER may not fit.
+			}
 			if len(steps) == 0 || len(steps) > options.Commands || len(steps[len(steps)-1].Replies) == 0 {
 				t.Fatalf("want 1 to %d commands, and a reply to the last:\n%s", options.Commands, trace.WithReplies())
 			}
