@@ -2,6 +2,7 @@ package gen
 
 import (
 	"math/bits"
+	"slices"
 
 	"isrgrade/reference"
 )
@@ -28,22 +29,68 @@ func newPrograms(model *reference.Model, entries []int) *programs {
 	return p
 }
 
-// run runs every program on one trace.
+// firstComparison is the number of lines after which the outputs are first compared. A short trace has fewer.
+const firstComparison = 64
+
+// run runs every program on one trace. A program whose first lines already differ from those of all others is not run
+// to the end, because the rest cannot change which outputs are equal. That saves most of the time on a long trace.
 func (p *programs) run(config *reference.Config, commands []reference.Command) fingerprints {
-	outputs := make(fingerprints, len(p.simulators))
+	all := make([]progress, len(p.simulators))
+	running := make([]*progress, len(all))
 	for program, simulator := range p.simulators {
-		hash := fingerprint(len(commands))
 		simulator.Begin(config)
-		for i := range commands {
-			simulator.Step(&commands[i], &p.reply)
-			hash = hash.withLines(p.reply.Lines)
+		all[program] = progress{simulator: simulator, rest: commands, hash: fingerprint(len(commands))}
+		running[program] = &all[program]
+	}
+	for lines := firstComparison; len(running) > 0; {
+		for _, r := range running {
+			r.advance(lines, &p.reply)
 		}
-		outputs[program] = hash
+		for _, r := range running {
+			lines = max(lines, 2*r.lines)
+		}
+		running = stillAlike(running)
+	}
+	outputs := make(fingerprints, len(all))
+	for program := range all {
+		outputs[program] = all[program].hash
 	}
 	return outputs
 }
 
-// fingerprints holds the fingerprint of each program's output on one trace.
+// progress is the state of one program on a trace.
+type progress struct {
+	simulator reference.Simulator
+	rest      []reference.Command
+	lines     int         // how many it has printed
+	hash      fingerprint // of those lines
+	prefix    fingerprint // of only as many as [progress.advance] was asked for, since a command may print several
+}
+
+// advance runs commands until the program has printed the given number of lines, or the trace ends.
+func (r *progress) advance(lines int, reply *reference.Reply) {
+	for ; len(r.rest) > 0 && r.lines < lines; r.rest = r.rest[1:] {
+		r.simulator.Step(&r.rest[0], reply)
+		wanted := min(len(reply.Lines), lines-r.lines)
+		r.prefix = r.hash.withLines(reply.Lines[:wanted])
+		r.hash = r.prefix.withLines(reply.Lines[wanted:])
+		r.lines += len(reply.Lines)
+	}
+}
+
+// stillAlike returns the programs that have commands left, and have so far printed the same as another one.
+func stillAlike(running []*progress) []*progress {
+	if !slices.ContainsFunc(running, func(r *progress) bool { return len(r.rest) > 0 }) {
+		return nil
+	}
+	count := map[fingerprint]int{}
+	for _, r := range running {
+		count[r.prefix]++
+	}
+	return slices.DeleteFunc(running, func(r *progress) bool { return len(r.rest) == 0 || count[r.prefix] == 1 })
+}
+
+// fingerprints holds the fingerprint of each program's output on one trace. They can be compared only with each other.
 type fingerprints []fingerprint
 
 // exposes reports whether the program with the given mistake prints wrong output on the trace.

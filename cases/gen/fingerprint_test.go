@@ -1,8 +1,11 @@
 package gen
 
 import (
+	"math/rand/v2"
+	"slices"
 	"testing"
 
+	"isrgrade/internal/testing/tier"
 	"isrgrade/reference"
 )
 
@@ -51,3 +54,68 @@ func TestFingerprintCoversEveryTimeShapeAndValue(t *testing.T) {
 }
 
 func hashLines(lines ...reference.Line) fingerprint { return fingerprint(0).withLines(lines) }
+
+// A scripted program prints, for each command, a line with each of the given times.
+type scripted struct {
+	reference.Simulator
+	replies [][]int64
+	steps   int
+}
+
+func (s *scripted) Begin(*reference.Config) { s.steps = 0 }
+
+func (s *scripted) Step(_ *reference.Command, reply *reference.Reply) {
+	reply.Lines = reply.Lines[:0]
+	for _, time := range s.replies[s.steps] {
+		reply.Lines = append(reply.Lines, reference.Line{Time: time})
+	}
+	s.steps++
+}
+
+// spread returns a program that prints the lines, divided among the commands at random.
+func spread(random *rand.Rand, lines []int64, commands int) *scripted {
+	cuts := []int{0, len(lines)}
+	for len(cuts) <= commands {
+		cuts = append(cuts, random.IntN(len(lines)+1))
+	}
+	slices.Sort(cuts)
+	s := &scripted{}
+	for i := range commands {
+		s.replies = append(s.replies, lines[cuts[i]:cuts[i+1]])
+	}
+	return s
+}
+
+func TestFingerprintsAreEqualIfTheWholeOutputsAre(t *testing.T) {
+	random := rand.New(rand.NewPCG(tier.SeedFrom(1), 0))
+	for range 2000 {
+		commands, length := 1+random.IntN(1<<random.IntN(8)), 2+random.IntN(600)
+		var p programs
+		var outputs [][]int64
+		for range 2 + random.IntN(4) {
+			lines := make([]int64, length-random.IntN(2))
+			lines[random.IntN(len(lines))] = random.Int64N(2)
+			outputs, p.simulators = append(outputs, lines), append(p.simulators, spread(random, lines, commands))
+		}
+		got := p.run(nil, make([]reference.Command, commands))
+		for a := range outputs {
+			for b := range a {
+				if want := slices.Equal(outputs[a], outputs[b]); (got[a] == got[b]) != want {
+					t.Fatalf("%d commands: the fingerprints should be equal: %t", commands, want)
+				}
+			}
+		}
+	}
+}
+
+func TestAProgramThatDiffersFromAllOthersIsNotRunToTheEnd(t *testing.T) {
+	const commands = 1000
+	right, wrong := &scripted{}, &scripted{}
+	for range commands {
+		right.replies, wrong.replies = append(right.replies, []int64{1}), append(wrong.replies, []int64{2})
+	}
+	p := programs{simulators: []reference.Simulator{right, wrong}}
+	if got := p.run(nil, make([]reference.Command, commands)); !got.exposes(0) || wrong.steps > commands/10 {
+		t.Errorf("the fingerprints are %v after %d commands", got, wrong.steps)
+	}
+}
