@@ -142,6 +142,10 @@ func (g *Grading) repeat(ctx context.Context, program Program, runs []trial.Run,
 	if err != nil {
 		return err
 	}
+	// If the output of one case has varied, the others are no evidence that the program is deterministic.
+	isSteady := slices.EqualFunc(repeated, indices, func(fresh trial.Run, i int) bool {
+		return slices.Equal(fresh.Lines, runs[i].Lines)
+	})
 	for k, fresh := range repeated {
 		first := &runs[indices[k]]
 		wasWarm := g.warm.RanWarm(first.Input)
@@ -153,6 +157,7 @@ func (g *Grading) repeat(ctx context.Context, program Program, runs []trial.Run,
 			fresh.Outcome.Stderr = bytes.ReplaceAll(fresh.Outcome.Stderr, []byte(program.Folder), []byte(g.program.Folder))
 			*first = fresh
 		}
+		first.WasRepeated = isSteady && first.Failed() && !trial.TimedOut(*first)
 	}
 	return nil
 }
@@ -199,7 +204,7 @@ func (g *Grading) confirmExamples(
 		if !wasWarm && !passed {
 			continue
 		}
-		runs, err := g.experimentsOn(g.runners)(ctx, []trial.Case{c}, e.Settings)
+		runs, err := g.experimentsIn(nil)(ctx, []trial.Case{c}, e.Settings)
 		if err != nil {
 			return d, err
 		}

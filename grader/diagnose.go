@@ -11,7 +11,7 @@ import (
 	"isrgrade/grader/result"
 	"isrgrade/internal/debuglog"
 	"isrgrade/internal/lists"
-	"isrgrade/runner"
+	"isrgrade/runner/driver/warm"
 )
 
 // Diagnosis is a result of [Grading.Score], with what further runs revealed about the program.
@@ -48,7 +48,7 @@ func (g *Grading) diagnose(ctx context.Context, runs Runs, scored result.Result)
 		return Diagnosis{Result: scored}, nil
 	}
 	defer debuglog.Phase(ctx, "diagnose")()
-	e := diagnosis.NewExperimenter(g.experimentsOn(g.warm.Wrap(g.runners)), g.options.Limits,
+	e := diagnosis.NewExperimenter(g.experimentsIn(g.warm), g.options.Limits,
 		g.options.ExperimentRuns, g.options.ExperimentTime)
 	d, err := diagnosis.Diagnose(ctx, diagnosis.Input{
 		Exercise: g.suite.Exercise, Cases: suite.cases, IsSubset: g.suite.isSubset,
@@ -63,13 +63,17 @@ func (g *Grading) diagnose(ctx context.Context, runs Runs, scored result.Result)
 	return g.confirmExamples(ctx, e, d, scored, passed)
 }
 
-// experimentsOn returns the function that the analyses of package diagnosis call to run the program on further traces.
-// That function uses the given runners.
-func (g *Grading) experimentsOn(runners []runner.Runner) diagnosis.RunFunc {
+// experimentsIn returns the function that the analyses of package diagnosis call to run the program on further traces.
+// That function uses the warm runs of session, which may be nil.
+func (g *Grading) experimentsIn(session *warm.Session) diagnosis.RunFunc {
 	return func(ctx context.Context, all []trial.Case, settings diagnosis.Settings) ([]trial.Run, error) {
 		options := g.options.withoutEarlyStop()
 		options.Limits = settings.Limits
 		options.Strict = options.Strict && !settings.Lenient
+		runners := session.WrapWithRepeats(g.runners)
+		if settings.IsRecheck {
+			runners = session.Wrap(g.runners)
+		}
 		runs, err := runAll(ctx, runners[:min(len(runners), len(all))], g.program, all, options, nil)
 		return trial.Map(runs, settings.Tolerance.Apply), err
 	}

@@ -40,3 +40,30 @@ func (s *Suite) Measure(ctx context.Context, runners []runner.Runner, program Pr
 	}
 	return s.score(program, runs, options.stopReason(runs, err), options), err
 }
+
+// GetsFurther runs a program on the first visible case of each kind of failure in before, which is the result of
+// another program on this suite. It reports whether the program passes one of them, or goes wrong only later.
+func (s *Suite) GetsFurther(
+	ctx context.Context, runners []runner.Runner, program Program, options Options, before result.Result,
+) (bool, error) {
+	kinds, first := map[[2]string]bool{}, map[string]result.CaseResult{}
+	for _, c := range before.Cases {
+		kind := [2]string{string(c.Verdict), c.Field}
+		if !c.Hidden && c.Verdict != result.Accepted && !kinds[kind] {
+			kinds[kind], first[c.Name] = true, c
+		}
+	}
+	probes := s.Visible().Only(func(c cases.Case) bool { return first[c.Name].Name != "" })
+	options.Warn = nil // the runs before have said why grading takes long
+	after, err := probes.Measure(ctx, runners, program, options)
+	return slices.ContainsFunc(after.Cases, func(c result.CaseResult) bool { return isFurther(c, first[c.Name]) }), err
+}
+
+// isFurther reports whether a run of a case went wrong later than one that failed, or not at all. The output of a run
+// that reached a limit says little, so any run that ends by itself is further.
+func isFurther(after, before result.CaseResult) bool {
+	endsByItself := func(c result.CaseResult) bool {
+		return c.Verdict == result.WrongAnswer || c.Verdict == result.RunTimeError
+	}
+	return after.Verdict == result.Accepted || endsByItself(after) && (!endsByItself(before) || after.Line > before.Line)
+}

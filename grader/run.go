@@ -217,7 +217,7 @@ type wave struct {
 func (w *wave) pairRest(order []int) []int {
 	fixed := max(len(withoutNil(w.runs)), w.tally.options.HopelessAfter)
 	rest := lists.Filter(paired(w.cases, order, fixed), func(i int) bool { return w.runs[i] == nil })
-	// A warm process must be restarted at each change between visible and hidden cases, and would save nothing.
+	// A warm process must be restarted for each visible case after a hidden one, and would save nothing.
 	if len(waves(w.cases, rest)) > 1 {
 		for _, i := range rest {
 			w.tally.options.session.Exclude(w.cases[i].Input)

@@ -49,7 +49,7 @@ func (r *confinedRunner) Run(ctx context.Context, spec Spec, input []byte, limit
 	if err != nil {
 		return Outcome{}, err
 	}
-	if r.sandbox.mustClose {
+	if r.sandbox.mustClose || spec.Stdin != nil {
 		if err := r.Close(); err != nil {
 			return Outcome{}, err
 		}

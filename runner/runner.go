@@ -36,7 +36,8 @@ type Spec struct {
 	// the command.
 	Dir string
 	// Stdin, if not nil, is the standard input in place of the bytes given to Run. With a
-	// socket, the caller can talk to the program while it runs. Such a run is never repeated.
+	// socket, the caller can talk to the program while it runs. Such a run is never repeated. It may
+	// be sent secret inputs at any time, so it shares its sandbox with no later run.
 	Stdin *os.File `json:"-"`
 }
 

@@ -3,6 +3,7 @@ package runner
 import (
 	"errors"
 	"fmt"
+	"os"
 	"syscall"
 	"testing"
 	"time"
@@ -77,6 +78,25 @@ func TestSecretRunsShareNoSupervisorWithOthers(t *testing.T) {
 		}
 		if supervisors[0] == supervisors[1] || supervisors[1] != supervisors[2] || supervisors[2] == supervisors[3] {
 			t.Errorf("runs that are public, secret, secret and public had the supervisors %v", supervisors)
+		}
+	})
+}
+
+func TestARunThatIsTalkedToSharesNoSupervisorWithALaterOne(t *testing.T) {
+	atWatchedLevels(t, func(t *testing.T, r Runner) {
+		null, err := os.Open(os.DevNull)
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer null.Close()
+		plain, server := shell("exit 0"), shell("exit 0")
+		server.Stdin = null
+		run(t, r, plain, nil, Limits{})
+		before := supervisorPID(r)
+		run(t, r, server, nil, Limits{})
+		run(t, r, plain, nil, Limits{})
+		if supervisorPID(r) == before {
+			t.Error("the supervisor has outlived a run with its own standard input")
 		}
 	})
 }

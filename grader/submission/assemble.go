@@ -18,6 +18,7 @@ import (
 type stepResults struct {
 	choice    intake.Choice
 	prepared  toolchain.Prepared
+	shown     toolchain.Prepared // see [builder.plainestForm]
 	dialect   dialectFinding
 	diagnosis grader.Diagnosis // has only the score until the program is diagnosed
 	mismatch  mismatch
@@ -39,9 +40,9 @@ func (p *pipeline) assemble(found stepResults) result.Result {
 	r := p.assembleRuns(found)
 	r.Hints = p.hintsOf(r, found.mismatch)
 	if p.Local {
-		r.Compile, r.Run = found.prepared.ByHand.Build, found.prepared.ByHand.Run
+		r.Compile, r.Run = found.shown.ByHand.Build, found.shown.ByHand.Run
 	} else {
-		r.ByHand = inProgramFolder(found.prepared.ByHand, found.choice.Submission.Path)
+		r.ByHand = inProgramFolder(found.shown, found.choice.Submission.Path)
 	}
 	r.OtherTrack = found.mismatch.alsoTrack
 	r.NotBegun = lists.AppendNew(found.mismatch.notBegun, r.NotBegun...)

@@ -106,12 +106,14 @@ func (b *builder) Products(ctx context.Context, c intake.Candidate) []string {
 func (b *builder) Try(ctx context.Context, c intake.Candidate, score bool) (intake.Trial, error) {
 	built := b.build(ctx, c)
 	trial, err := intake.Trial{Fails: errors.As(built.err, new(*toolchain.CompileError)), Problem: buildProblem(built.err)}, built.err
+	var measured measurement
 	if err == nil {
-		trial, err = b.screen(ctx, c, built.program, score)
+		trial, measured, err = b.screen(ctx, c, built.program, score)
 	}
 	if err == nil && (trial.Fails || score && trial.Answers && !trial.Right) {
 		var switched bool
-		if switched, err = b.keepBestBuild(ctx, c, shortfall{isSilent: !trial.Answers}); switched {
+		failed := shortfall{isSilent: !trial.Answers, measured: measured}
+		if switched, err = b.keepBestBuild(ctx, c, failed); switched {
 			return b.Try(ctx, c, score)
 		}
 	}
@@ -139,8 +141,10 @@ const cpuLimitAfterHang = time.Second
 
 // screen finds out whether a program prints replies in the suite's dialect or in
 // the alternative one, and whether it is the starter. If score is true, it also computes the program's
-// points on the visible cases.
-func (b *builder) screen(ctx context.Context, c intake.Candidate, program grader.Program, score bool) (intake.Trial, error) {
+// points on the visible cases. The measurement is the one that the trial rests on.
+func (b *builder) screen(
+	ctx context.Context, c intake.Candidate, program grader.Program, score bool,
+) (intake.Trial, measurement, error) {
 	name, options := path.Join(c.Name, c.Product), b.Options
 	options.UntilTimeout = c.Name != b.first || b.Local && !score
 	if slices.Contains(b.hanging, name) {
@@ -149,23 +153,24 @@ func (b *builder) screen(ctx context.Context, c intake.Candidate, program grader
 	}
 	suite := cmp.Or(b.Whole, b.Suite).Visible()
 	screened, err := suite.Screening(ctx, b.runners, program, options)
+	first := measurement{suite, func() result.Result { return screened.Result }}
 	if err != nil {
-		return intake.Trial{}, err
+		return intake.Trial{}, first, err
 	}
 	if !screened.Answers && screened.TimedOut && options.UntilTimeout {
 		b.hanging = append(b.hanging, name)
-		return intake.Trial{Fails: true, Problem: runProblem(screened.Result, program.Folder)}, nil
+		return intake.Trial{Fails: true, Problem: runProblem(screened.Result, program.Folder)}, first, nil
 	}
 	if !screened.Answers {
 		other, err := b.otherDialectOf(ctx, b.runners, program, options, sourceFile{})
 		if err != nil || other.Suite == nil {
 			problem := runProblem(screened.Result, program.Folder)
-			return intake.Trial{Fails: problem != "", Problem: problem}, err
+			return intake.Trial{Fails: problem != "", Problem: problem}, first, err
 		}
 		suite, score, screened.Result.Starter = cmp.Or(other.Whole, other.Suite).Visible(), score && other.Switch, other.likeStarter
 	}
 	if !score && !screened.Result.Starter {
-		return intake.Trial{Answers: true}, nil
+		return intake.Trial{Answers: true}, first, nil
 	}
 	measured, err := suite.Measure(ctx, b.runners, program, options)
 	trial := intake.Trial{Answers: true, IsStarter: measured.Starter, Fails: runProblem(measured, program.Folder) != ""}
@@ -173,5 +178,5 @@ func (b *builder) screen(ctx context.Context, c intake.Candidate, program grader
 		// The choice must not depend on the output penalty, which can change without a new run.
 		trial.Score, trial.Right = measured.ScoreOfCases(), measured.Verdict == result.Accepted
 	}
-	return trial, err
+	return trial, measurement{suite, func() result.Result { return measured }}, err
 }

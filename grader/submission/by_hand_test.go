@@ -31,11 +31,11 @@ func TestTheCommandsOfAHandedInProgramNameNoPathOfThisMachine(t *testing.T) {
 		{folder, "", "go -C DIR run ./cmd", "; go -C . run ./cmd"},
 		{file, "cc -IPARENT/include DIR/a.c", "DIR/a", ""},
 		{file, "", "", ""},
-		{java, "", "", "; java -XX:+UnlockExperimentalVMOptions -XX:hashCode=2 a.java"},
+		{java, "", "", "; java a.java"},
 	} {
 		got := ""
 		commands := toolchain.ShellCommands{Build: words(row.build), Run: words(row.run)}
-		if relative := inProgramFolder(commands, row.program); relative != nil {
+		if relative := inProgramFolder(toolchain.Prepared{ByHand: commands}, row.program); relative != nil {
 			got = strings.Join(relative.Build, " ") + "; " + strings.Join(relative.Run, " ")
 		}
 		if got != row.want {

@@ -75,11 +75,7 @@ func (g Grader) locate(
 	if isDirect {
 		defer searched.Close()
 	}
-	search := g.findLines(budget, runners, searched, r, known)
-	search.OutOfTime = search.OutOfTime || errors.Is(budget.Err(), context.DeadlineExceeded)
-	if !g.looksOnlyForCrash(r, known) {
-		search.Locations = withWarnings(search.Locations, g.warningLocations(untilChanged, runners[0], searched, r))
-	}
+	search := workbench{g, runners, searched}.search(untilChanged, budget, r, known)
 	if isDirect {
 		moveLocations(search.Locations, searched, prepared)
 	}
@@ -101,6 +97,18 @@ func (g Grader) locate(
 		found.timedOut = true
 	}
 	return found, ctx.Err()
+}
+
+// search finds the suspect lines until budget ends, and then adds the compiler's warnings.
+func (w workbench) search(ctx, budget context.Context, r result.Result, known lead) locate.Findings {
+	w, stop := w.withOneCompiler(ctx)
+	defer stop()
+	found := w.grader.findLines(budget, w.runners, w.program, r, known)
+	found.OutOfTime = found.OutOfTime || errors.Is(budget.Err(), context.DeadlineExceeded)
+	if !w.grader.looksOnlyForCrash(r, known) {
+		found.Locations = withWarnings(found.Locations, w.grader.warningLocations(ctx, w.runners[0], w.program, r))
+	}
+	return found
 }
 
 // findLines collects the suspect source lines from three sources: where the program crashes or loops, where a small

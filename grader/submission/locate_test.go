@@ -177,7 +177,9 @@ func (l located) addTo(r *result.Result) {
 
 // addEdits replaces the locations of a result with what the search for an edit finds.
 func (g Grader) addEdits(ctx context.Context, r runner.Runner, prepared toolchain.Prepared, graded *result.Result) {
-	found := g.editLocations(ctx, []runner.Runner{r}, prepared, *graded, lead{})
+	w, stop := workbench{g, []runner.Runner{r}, prepared}.withOneCompiler(ctx)
+	defer stop()
+	found := w.grader.editLocations(ctx, w.runners, w.program, *graded, lead{})
 	located{locations: found.Locations, note: found.Note}.addTo(graded)
 }
 

@@ -32,7 +32,7 @@ func (p *pipeline) steps(ctx context.Context, try attempt) (outcome, error) {
 		return unscored(p.failedBuild(ctx, choice, built, try))
 	}
 	choice = p.staged.WithSource(choice, built.Source)
-	found := stepResults{choice: choice, prepared: built.Prepared}
+	found := stepResults{choice: choice, prepared: built.Prepared, shown: built.Prepared}
 
 	if ran.Grading == nil {
 		ran, ran.err = p.run(ctx, choice, built)
@@ -70,6 +70,7 @@ func (p *pipeline) steps(ctx context.Context, try attempt) (outcome, error) {
 	}
 	found.olderTools = p.olderToolNotes(ctx, found.diagnosis.Result, built.Prepared)
 	if err == nil {
+		found.shown = p.plainestForm(ctx, choice.Candidate, built, p.assembleRuns(found))
 		d := &found.diagnosis
 		known := lead{found.mismatch.isForOther, d.Tolerance, d.PassedWithTolerance, d.ExactFaults()}
 		found.located, err = ran.grader.locate(ctx, p.runners, built.Prepared, p.assemble(found), known)

@@ -168,24 +168,32 @@ public final class Driver {
         return constructor.newInstance();
     }
 
+    /** Returns the CPU time of the current thread. */
+    private static long threadMicros() {
+        return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() / 1000;
+    }
+
     /** Ends the driver, so that this and all later inputs get fresh processes. */
     private static void giveUp(String reason) {
         new PrintStream(new FileOutputStream(FileDescriptor.err), true).println(reason);
         Runtime.getRuntime().halt(1);
     }
 
-    /** A server with the driver's protocol that runs javac, with its own arguments, for each request. */
+    /** A server with the driver's protocol that runs javac for each request, a list of arguments separated by NUL. */
     public static final class Compiler {
         private Compiler() {}
 
-        public static void main(String[] args) throws IOException {
-            InputStream requests = new FileInputStream(FileDescriptor.in);
+        public static void main(String[] unused) throws IOException {
+            DataInputStream requests = new DataInputStream(new FileInputStream(FileDescriptor.in));
             OutputStream answers = new FileOutputStream(FileDescriptor.in);
             answers.write("ready\n".getBytes(StandardCharsets.US_ASCII));
-            while (readNumber(requests) >= 0) {
+            for (byte[] request; (request = receive(requests)) != null; ) {
+                String[] args = new String(request, StandardCharsets.UTF_8).split("\0");
+                long before = threadMicros();
                 ByteArrayOutputStream messages = new ByteArrayOutputStream();
                 int status = ToolProvider.getSystemJavaCompiler().run(null, messages, messages, args);
-                answers.write((status + " 0 0 0 0 " + messages.size() + "\n").getBytes(StandardCharsets.US_ASCII));
+                String header = status + " 0 " + (threadMicros() - before) + " 0 0 " + messages.size() + "\n";
+                answers.write(header.getBytes(StandardCharsets.US_ASCII));
                 messages.writeTo(answers);
             }
         }
@@ -258,7 +266,7 @@ public final class Driver {
                 crash(other);
             }
             if (SCREENS) {
-                cpuMicros = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() / 1000;
+                cpuMicros = threadMicros();
             }
         }
 

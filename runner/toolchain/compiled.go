@@ -41,6 +41,8 @@ type buildState struct {
 	tools    map[string]installed.Tool // keyed by role, the placeholder of a tool in commands, such as "cc" for {cc}
 	variant  Variant
 	args     []string // see [Submission.Args]
+	// classArchive is the argument for [driver.WithProgramArchive], or "".
+	classArchive string
 }
 
 // products describes the executables or main classes that a build made. It is the zero value for a language such as C,
@@ -120,6 +122,9 @@ func (c Compiled) prepareProduct(ctx context.Context, product string) (Prepared,
 	prepared.Spec, prepared.Folder, prepared.Root, prepared.build = spec, w.ProgramDir, w.Src, c.build
 	prepared.Source = r.SourceOfClass(w, product)
 	prepared.Launch = splitArgv(r.Language, command, spec.Argv, len(args))
+	if r.Language.UsesClassArchive && c.build.classArchive != "" {
+		prepared.Spec = driver.WithProgramArchive(spec, prepared.Launch, c.build.classArchive)
+	}
 	return prepared, nil
 }
 

@@ -133,6 +133,14 @@ type Copy struct {
 	buildState
 }
 
+// WithCopiesIn returns the same program, whose [Prepared.Copy] makes its build folders in root.
+func (p Prepared) WithCopiesIn(root string) Prepared {
+	state := *p.build
+	state.preparer.BuildRoot = root
+	p.build = &state
+	return p
+}
+
 // Copy copies the program into a new build folder. Call it only if [Prepared.EditableSources] returns a syntax.
 func (p Prepared) Copy(ctx context.Context) (*Copy, error) {
 	old := p.build.dir

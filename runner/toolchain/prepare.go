@@ -327,7 +327,15 @@ func (p *preparer) build(ctx context.Context, w workspace.Dir, r recipe.Recipe, 
 		return nil, err
 	}
 	prepared.Notes = slices.Concat(prepared.Notes, built.Notes())
-	return &buildState{preparer: *p, dir: w, recipe: built.Recipe, tools: built.Tools}, nil
+	state := &buildState{preparer: *p, dir: w, recipe: built.Recipe, tools: built.Tools}
+	if built.Recipe.Language.UsesClassArchive {
+		// Making the archive takes longer than it saves one student, so that waits until there is a class to grade.
+		const fewBuilds = 4
+		if archive, err := p.JDK(built.Tools).ProgramArchive(ctx, p.tools.javaBuilds.Add(1) > fewBuilds); err == nil {
+			state.classArchive = archive
+		}
+	}
+	return state, nil
 }
 
 // copyFile copies a single file, and returns its recipe (how to build it) and digest. Errors name the

@@ -87,7 +87,7 @@ type sourceAccess struct {
 type Prepared struct {
 	Spec runner.Spec
 	// Launch is Spec.Argv split into the interpreter, its flags, the main file and the arguments, for callers that start the
-	// program in another way. It is zero for an executable.
+	// program in another way. It lacks the flags of [driver.WithProgramArchive], and is zero for an executable.
 	Launch   driver.Launch
 	Language string // "Python", "Go", ...; "command" for an explicit command
 	// SHA256 is the submission's digest in hex. For a single file, it covers the file's bytes. For a

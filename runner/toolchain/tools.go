@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"sync"
+	"sync/atomic"
 
 	"isrgrade/runner/internal/tempfolder"
 	"isrgrade/runner/toolchain/internal/fileinfo"
@@ -16,8 +17,9 @@ import (
 // safe for concurrent use.
 type Tools struct {
 	finder         *installed.Finder
-	cleanedParents sync.Map   // the set of folders that removeLeftovers has already cleaned
-	goCacheMu      sync.Mutex // held while Go's standard library is compiled, so that it is compiled once
+	cleanedParents sync.Map     // the set of folders that removeLeftovers has already cleaned
+	goCacheMu      sync.Mutex   // held while Go's standard library is compiled, so that it is compiled once
+	javaBuilds     atomic.Int64 // the number of Java programs that were built
 }
 
 // NewTools returns the tools on path, a list of folders as in the variable PATH.

@@ -20,6 +20,9 @@ type Variant struct {
 	// IsAddition is set if the variant only adds something to the build that listed it: sources, or a call of the
 	// project's script.
 	IsAddition bool
+	// SharesBuild is set if the variant only starts the build that listed it without options of ours; see
+	// [Compiled.StartedAs].
+	SharesBuild bool
 
 	name string // the name of a [lang.Variant], or ""
 	note string // tells the student why it is used
@@ -37,10 +40,20 @@ func (p Prepared) Variants() (variants []Variant) {
 	r := p.build.recipe
 	for _, v := range r.Language.Variants {
 		if v.MayDiffer == nil || v.MayDiffer(r.Language, r.Standard) {
-			variants = append(variants, Variant{v.IsAddition, v.Name, v.Note, p.build.variant.sourceAccess})
+			access := p.build.variant.sourceAccess
+			variants = append(variants, Variant{v.IsAddition, v.SharesBuild, v.Name, v.Note, access})
 		}
 	}
 	return variants
+}
+
+// StartedAs returns the build as one of its variants with SharesBuild starts it. The two share their build folder, so
+// only c is to be closed.
+func (c Compiled) StartedAs(v Variant) Compiled {
+	state := *c.build
+	state.recipe.Language, _ = state.recipe.Language.WithVariant(v.name)
+	c.build, c.submission.Variant = &state, v
+	return c
 }
 
 // MayNeedVariantToStart reports whether a right program may print nothing at all in this build, but run in one of its

@@ -17,6 +17,7 @@ import (
 // Settings say how an experiment differs from the run of a case.
 type Settings struct {
 	Limits    runner.Limits
+	IsRecheck bool            // give an input that was run before a fresh process, and no warm run
 	Lenient   bool            // accept any format, even if the cases do not
 	Tolerance trial.Tolerance // the faults of output to overlook in each run
 }

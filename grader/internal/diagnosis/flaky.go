@@ -6,6 +6,7 @@ import (
 
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 )
 
 // flakyRepeats is how many times failed cases are rerun to check that the program is deterministic. A
@@ -22,11 +23,18 @@ func (s *subject) findFlaky(ctx context.Context, runs []trial.Run) (*result.Flak
 	if !s.begin(ctx, "varying output") || len(indices) == 0 {
 		return nil, nil
 	}
-	again := make([]trial.Case, min(flakyRepeats, max(0, s.runsLeft)))
+	// A failure that was confirmed has been rerun already. It uses up the budget all the same, so that the other
+	// findings do not depend on how many failures were confirmed.
+	repeats := min(flakyRepeats, max(0, s.runsLeft))
+	confirmed := min(repeats, len(lists.Filter(s.Runs, func(r trial.Run) bool { return r.WasRepeated })))
+	s.runsLeft -= confirmed
+	again := make([]trial.Case, repeats-confirmed)
 	for i := range again {
 		again[i] = runs[indices[i%len(indices)]].Case
 	}
+	s.IsRecheck = true
 	repeated, err := s.tryCases(ctx, again)
+	s.IsRecheck = false
 	if err != nil {
 		return nil, err
 	}

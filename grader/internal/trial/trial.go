@@ -66,6 +66,8 @@ type Run struct {
 	Denied     *Denial // set when the run seems to have failed because of the sandbox
 	CRLF       bool    // some line ended with \r\n
 	Hang       *Hang   // set by the diagnosis, if it has found out where a run that timed out hangs
+	// WasRepeated is set if the run failed, and a fresh process has printed the same lines again.
+	WasRepeated bool
 	// HasShortLimit is set if the time limit was cut because the program had hung in other cases.
 	HasShortLimit bool
 	// Output is the output as package tolerant reads it. It is nil if there is nothing to overlook, or too much to read.

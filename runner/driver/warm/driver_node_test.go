@@ -178,7 +178,7 @@ func TestIntegrationNodeFreesTheModulesOfEarlierRuns(t *testing.T) {
 	host := openRunner(t, runner.LevelAuto)
 	hosts := Hosts{First: host, Level: host.Confinement().Level}
 	session := NewSession(t.Context(), hosts, prepared.Launch, prepared.Spec, runner.Limits{})
-	session.servers = session.newPool(false)
+	session.servers = session.newPool()
 	defer session.Close()
 	for i := range runs {
 		if _, err := session.servers.run(nil, maxLifetime); err != nil {

@@ -53,7 +53,7 @@ func compareWithFresh(t *testing.T, level runner.Level, launch driver.Launch, sp
 	if want > 0 {
 		session.runTimeout = maxLifetime
 	}
-	session.servers = session.newPool(false)
+	session.servers = session.newPool()
 	defer session.Close()
 	for i, input := range []string{"one\n", "two é\n"} {
 		warm, err := session.servers.run([]byte(input), session.runTimeout)

@@ -25,7 +25,7 @@ func TestPoolAddsServersForWaitingRunsUpToItsMaximum(t *testing.T) {
 	second := &closeCounter{fakeHost: newFakeHost()}
 	hosts := Hosts{First: newFakeHost(), Max: 2, Open: func() (runner.Runner, error) { return second, nil }}
 	session := NewSession(t.Context(), hosts, pythonLaunch(pythonSpec("/python", "/main.py")), pythonSpec("/python", "/main.py"), runner.Limits{})
-	p := session.newPool(false)
+	p := session.newPool()
 	session.servers = p
 	one, err := p.acquire()
 	if err != nil {
@@ -60,7 +60,7 @@ func TestFailedDriverIsLoggedWithItsStandardError(t *testing.T) {
 		var log strings.Builder
 		hosts := Hosts{First: brokenHost{&fakeHost{greeting: greeting}}}
 		session := NewSession(debuglog.NewContext(t.Context(), &log), hosts, pythonLaunch(pythonSpec("/python", "/main.py")), pythonSpec("/python", "/main.py"), runner.Limits{})
-		_, err := session.newPool(false).run(nil, maxLifetime)
+		_, err := session.newPool().run(nil, maxLifetime)
 		if err == nil || !strings.Contains(log.String(), "NameError: oops") {
 			t.Errorf("after %q: the error is %v, and the log %q", greeting, err, log.String())
 		}

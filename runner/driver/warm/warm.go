@@ -6,8 +6,8 @@
 // processes, and grades the program again if a result differs.
 //
 // A secret input is one that must not leak to other runs, such as a hidden case; see runner.Spec.Secret. A server's
-// memory may retain earlier inputs. So a server that has run a secret input runs only secret inputs, and servers for
-// secret inputs never exist at the same time as servers for other inputs.
+// memory may retain earlier inputs, and any process of the program might signal to it. So every server that is alive
+// when a secret input starts becomes secret, and ends with its sandbox before any other input runs.
 package warm
 
 import (
@@ -31,12 +31,12 @@ var errNearLimit = errors.New("the run used more than half of a limit")
 type Session struct {
 	spec    runner.Spec
 	limits  runner.Limits
-	newPool func(secret bool) *pool
+	newPool func() *pool
 
 	mutex       sync.Mutex
 	runTimeout  time.Duration // the limit for one warm run
 	servers     *pool         // nil until a run needs a server, and after Close
-	secret      bool          // whether the latest input was secret; the current servers run only inputs of that kind
+	secret      bool          // whether the latest input was secret; the current servers are then secret too
 	secretEnded bool          // EndSecretRuns was called, so secret inputs run in fresh processes
 	failed      bool          // a server has failed, so all further inputs run in fresh processes
 	// ranWarm has an entry for each input that was run or excluded. The value is true if the input had a warm run.
@@ -56,14 +56,13 @@ func NewSession(ctx context.Context, hosts Hosts, launch driver.Launch, spec run
 		return nil
 	}
 	session := &Session{spec: spec, limits: limits, runTimeout: runTimeout, ranWarm: map[string]bool{}}
-	session.newPool = func(secret bool) *pool {
+	session.newPool = func() *pool {
 		return newPool(ctx, hosts, func(host runner.Runner) (*server, error) {
 			defer debuglog.Phase(ctx, "start warm driver")()
 			serverSpec, err := command(ctx, host, writableFolders(hosts.Level))
 			if err != nil {
 				return nil, err
 			}
-			serverSpec.Secret = secret
 			return startServer(ctx, host, serverSpec, limits)
 		})
 	}
@@ -81,14 +80,21 @@ func writableFolders(level runner.Level) string {
 
 // Wrap returns a replacement for each of the given runners. A replacement runs the session's program in a server if it
 // can, and otherwise passes the run on to the original runner. The caller must not run secret and non-secret inputs
-// (see runner.Spec.Secret) at the same time, because switching between the two kinds stops the servers.
-func (s *Session) Wrap(fresh []runner.Runner) []runner.Runner {
+// (see runner.Spec.Secret) at the same time, because switching back from secret inputs stops the servers.
+//
+// An input that was run before gets a fresh process, so that the caller can check its result.
+func (s *Session) Wrap(fresh []runner.Runner) []runner.Runner { return s.wrap(fresh, false) }
+
+// WrapWithRepeats is like [Session.Wrap], but an input that has had a warm run may have another.
+func (s *Session) WrapWithRepeats(fresh []runner.Runner) []runner.Runner { return s.wrap(fresh, true) }
+
+func (s *Session) wrap(fresh []runner.Runner, mayRepeat bool) []runner.Runner {
 	if s == nil {
 		return fresh
 	}
 	wrapped := make([]runner.Runner, len(fresh))
 	for i := range fresh {
-		wrapped[i] = &sessionRunner{Runner: fresh[i], session: s}
+		wrapped[i] = &sessionRunner{Runner: fresh[i], session: s, mayRepeat: mayRepeat}
 	}
 	return wrapped
 }
@@ -115,7 +121,7 @@ func (s *Session) Exclude(input []byte) {
 	}
 }
 
-// EndSecretRuns stops the servers if they have run secret inputs, such as hidden cases. Later runs of secret inputs use
+// EndSecretRuns stops the servers if they are secret, as they are after a hidden case. Later runs of secret inputs use
 // fresh processes.
 func (s *Session) EndSecretRuns() {
 	if s == nil {
@@ -137,8 +143,10 @@ func (s *Session) Close() {
 
 // try runs the program on an input in a server. After an error, the caller must use a fresh process instead: no server
 // may run the input, the server failed, or the run came close to a limit.
-func (s *Session) try(ctx context.Context, input []byte, secret bool, limits runner.Limits) (runner.Outcome, error) {
-	servers, timeout := s.serversFor(input, secret)
+func (s *Session) try(
+	ctx context.Context, input []byte, secret, mayRepeat bool, limits runner.Limits,
+) (runner.Outcome, error) {
+	servers, timeout := s.serversFor(input, mayRepeat)
 	if servers == nil {
 		return runner.Outcome{}, errDisabled
 	}
@@ -174,25 +182,30 @@ func (s *Session) judgeTimeout(ctx context.Context, warm, fresh runner.Outcome) 
 	debuglog.Fallback(ctx, "warm runs", errTimeout)
 }
 
-// serversFor returns the pool of servers that may run an input, and the time limit of that run. The pool is nil if the
-// input needs a fresh process. The session's first input needs one, so that the caller learns how long a fresh process
-// takes. So does an input that was run before, because the grader repeats an input only to check its result.
-func (s *Session) serversFor(input []byte, secret bool) (*pool, time.Duration) {
+// beginRun must precede each run, even one in a fresh process, which could pass information to a server by signals. It
+// stops the secret servers unless the run is secret too.
+func (s *Session) beginRun(secret bool) {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
-	// Stop the servers when the inputs switch between secret and non-secret. Do so even if this input will get a fresh
-	// process, because that process could pass information to a running server by sending it signals.
-	if secret != s.secret {
+	if s.secret && !secret {
 		s.Close()
-		s.secret = secret
 	}
+	s.secret = secret
+}
+
+// serversFor returns the pool of servers that may run an input, and the time limit of that run. The pool is nil if the
+// input needs a fresh process. The session's first input needs one, so that the caller learns how long a fresh process
+// takes. So does an input that was run before, unless mayRepeat is set and that run was warm.
+func (s *Session) serversFor(input []byte, mayRepeat bool) (*pool, time.Duration) {
+	s.mutex.Lock()
+	defer s.mutex.Unlock()
 	wasWarm, seen := s.ranWarm[string(input)]
 	s.ranWarm[string(input)] = wasWarm
-	if seen || len(s.ranWarm) == 1 || s.failed || secret && s.secretEnded {
+	if seen && !(mayRepeat && wasWarm) || len(s.ranWarm) == 1 || s.failed || s.secret && s.secretEnded {
 		return nil, 0
 	}
 	if s.servers == nil {
-		s.servers = s.newPool(secret)
+		s.servers = s.newPool()
 	}
 	return s.servers, s.runTimeout
 }
@@ -214,16 +227,18 @@ func wellWithin(o runner.Outcome, limits runner.Limits) bool {
 // sessionRunner tries a warm run before it starts a fresh process.
 type sessionRunner struct {
 	runner.Runner
-	session *Session
+	session   *Session
+	mayRepeat bool // see [Session.WrapWithRepeats]
 }
 
 func (r *sessionRunner) Run(ctx context.Context, spec runner.Spec, input []byte, limits runner.Limits) (runner.Outcome, error) {
+	r.session.beginRun(spec.Secret)
 	program := r.session.spec
 	program.Secret = spec.Secret
 	if ctx.Err() != nil || !reflect.DeepEqual(spec, program) {
 		return r.Runner.Run(ctx, spec, input, limits)
 	}
-	warm, warmErr := r.session.try(ctx, input, spec.Secret, limits)
+	warm, warmErr := r.session.try(ctx, input, spec.Secret, r.mayRepeat, limits)
 	if warmErr == nil {
 		return warm, nil
 	}

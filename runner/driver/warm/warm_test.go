@@ -53,7 +53,7 @@ func (f *fakeHost) Confinement() runner.Confinement { return runner.Confinement{
 
 func (f *fakeHost) Run(_ context.Context, spec runner.Spec, input []byte, _ runner.Limits) (runner.Outcome, error) {
 	if spec.Stdin != nil {
-		f.log = append(f.log, fmt.Sprint("start secret=", spec.Secret))
+		f.log = append(f.log, "start")
 		f.serve(spec.Stdin)
 		f.log = append(f.log, "end")
 		return runner.Outcome{}, nil
@@ -125,7 +125,7 @@ func TestWhichRunsAreFresh(t *testing.T) {
 	}
 }
 
-func TestAServerSeesOnlySecretInputsOrNone(t *testing.T) {
+func TestAServerGoesOnToSecretInputsButNeverBack(t *testing.T) {
 	f, spec := newFakeHost(), pythonSpec("/python", "/main.py")
 	f.warm["C"] = record(runner.Outcome{Stderr: []byte("B")})
 	session := NewSession(t.Context(), Hosts{First: f}, pythonLaunch(spec), spec, runner.Limits{})
@@ -140,9 +140,42 @@ func TestAServerSeesOnlySecretInputsOrNone(t *testing.T) {
 		}
 	}
 	session.Close()
-	want := "start secret=false, b, end, start secret=true, B, C, end, start secret=false, c, end, start secret=false, d, end"
+	want := "start, b, B, C, end, start, c, end, start, d, end"
 	if got := strings.Join(f.log, ", "); got != want || !slices.Equal(f.freshRuns, []string{"a", "D"}) {
 		t.Errorf("the servers did: %s; want %s. Fresh runs: %v", got, want, f.freshRuns)
+	}
+}
+
+func TestASecretRunOfAnotherCommandEndsTheServerToo(t *testing.T) {
+	f, spec, other := newFakeHost(), pythonSpec("/python", "/main.py"), pythonSpec("/python", "/other.py")
+	other.Secret = true
+	session := NewSession(t.Context(), Hosts{First: f}, pythonLaunch(spec), spec, runner.Limits{})
+	r := session.Wrap([]runner.Runner{f})[0]
+	for i, s := range []runner.Spec{spec, spec, other, spec} {
+		if _, err := r.Run(t.Context(), s, fmt.Append(nil, i), runner.Limits{}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	session.Close()
+	if got, want := strings.Join(f.log, ", "), "start, 1, end, start, 3, end"; got != want {
+		t.Errorf("the servers did: %s; want %s", got, want)
+	}
+}
+
+func TestOnlyAnInputThatWasWarmIsRepeatedWarm(t *testing.T) {
+	f, spec := newFakeHost(), pythonSpec("/python", "/main.py")
+	f.warm["c"] = record(runner.Outcome{CPU: 4 * time.Second})
+	session := NewSession(t.Context(), Hosts{First: f}, pythonLaunch(spec), spec, runner.Limits{})
+	r := session.WrapWithRepeats([]runner.Runner{f})[0]
+	for input := range bytes.SplitSeq([]byte("abcabc"), nil) {
+		if _, err := r.Run(t.Context(), spec, input, runner.Limits{}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	session.Close()
+	fresh, warm := strings.Join(f.freshRuns, ""), strings.Join(f.log, " ")
+	if fresh != "acac" || warm != "start b c b end" {
+		t.Errorf("the fresh runs are %s, and the server did: %s", fresh, warm)
 	}
 }
 

@@ -13,7 +13,6 @@ import (
 	"sync/atomic"
 
 	"isrgrade/internal/debuglog"
-	"isrgrade/runner/driver/warm"
 	"isrgrade/runner/source/sourceedit"
 	"isrgrade/runner/toolchain"
 )
@@ -139,8 +138,6 @@ func (t *textSource) buildSchema(ctx context.Context, b *sharedBuild, edits []ed
 		}
 	}
 	chosen = t.allowed(b.base, chosen)
-	compiler := &warm.Recompiler{Runner: t.runners[0], Java: b.Launch.Interpreter}
-	defer compiler.Stop()
 	for build := 1; ; build++ {
 		files := b.schemaFiles(parsed, chosen)
 		texts := map[string]string{}
@@ -149,7 +146,7 @@ func (t *textSource) buildSchema(ctx context.Context, b *sharedBuild, edits []ed
 		}
 		hasFewerHeaders := t.shared.headers != allHeadersNeeded && sourceedit.ReduceHeaders(texts)
 		t.builds.Add(1)
-		err := b.Build(ctx, compiler, texts, true)
+		err := b.Build(ctx, t.runners[0], texts, true)
 		rejection, isRejected := errors.AsType[*toolchain.CompileError](err)
 		debuglog.Log(ctx, "schema", "edits", len(chosen), "compiles", err == nil)
 		if err == nil && hasFewerHeaders {

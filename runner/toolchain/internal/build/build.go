@@ -20,7 +20,6 @@ import (
 	"isrgrade/internal/debuglog"
 	"isrgrade/internal/osfile"
 	"isrgrade/runner"
-	"isrgrade/runner/driver"
 	"isrgrade/runner/source/portability"
 	"isrgrade/runner/toolchain/internal/failure"
 	"isrgrade/runner/toolchain/internal/fileinfo"
@@ -148,14 +147,13 @@ func (b Builder) Compile(
 			return nil, err
 		}
 	}
-	if java := tools["java"]; r.Language.Name == "Java" {
-		archive, err := driver.JavacArchive(ctx, b.Runner, java.Path, runner.Spec{Env: java.Env, Read: java.Read})
-		if err != nil {
-			debuglog.Fallback(ctx, "the class-data archive of javac", err)
-		} else {
-			// An updated JDK ignores the archive, and must not say so among the compiler's messages.
-			r.HiddenFlags = append(slices.Clip(r.HiddenFlags), "-J-XX:SharedArchiveFile="+archive, "-J-Xlog:disable")
-			sharedCaches = []string{archive}
+	if r.Language.Name == "Java" {
+		return b.compileJava(ctx, w, r, tools)
+	}
+	if quick := r; r.Language.Precheck != "" {
+		quick.Language.Build = r.Language.Precheck
+		if output, err := b.runBuild(ctx, w, quick, tools, nil, b.buildLimits()); Rejection(err) == nil {
+			return output, err
 		}
 	}
 	if r.NextBuild != nil {

@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"isrgrade/internal/debuglog"
+	"isrgrade/runner/internal/cachefolder"
 	"isrgrade/runner/internal/tempfolder"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/installed"
@@ -95,7 +96,7 @@ func (b Builder) seedGoCache(
 		// caches.
 		env := strings.Join(lang.GoBuildEnv(), " ")
 		key := sha256.Sum256([]byte(compiler.ProbeOutput + env + layer.importingProgram() + layer.command))
-		shared := filepath.Join(root, "go-"+hex.EncodeToString(key[:8]))
+		shared := filepath.Join(root, "go-library-"+hex.EncodeToString(key[:8]))
 		// Each later layer is compiled on top of the first layer only, so that its content does not
 		// depend on which other layers this program needs.
 		exists, err := b.ensureSharedCache(ctx, compiler, layer, caches[:min(1, len(caches))], shared)
@@ -111,13 +112,14 @@ func (b Builder) seedGoCache(
 }
 
 // ensureSharedCache compiles a layer on top of the caches in base into the folder shared, unless that
-// already exists. It reports false if the folder cannot be created.
+// already exists and is intact. It reports false if the folder cannot be created.
 func (b Builder) ensureSharedCache(
 	ctx context.Context, compiler installed.Tool, layer goLayer, base []string, shared string,
 ) (exists bool, err error) {
 	b.GoLibraryLock.Lock()
 	defer b.GoLibraryLock.Unlock()
-	if _, err := os.Stat(shared); err == nil {
+	contents := cachefolder.Contents{"*/*-d"} // Go itself notices damage to its other files
+	if contents.KeepIfIntact(shared) {
 		return true, nil
 	}
 	if err := os.MkdirAll(filepath.Dir(shared), 0o755); err != nil {
@@ -135,6 +137,9 @@ func (b Builder) ensureSharedCache(
 	}
 	if err := b.compileLayer(ctx, compiler, layer, base, w); err != nil {
 		return false, err
+	}
+	if err := contents.Seal(w.Cache); err != nil {
+		return false, fmt.Errorf("keeping the Go cache: %w", err)
 	}
 	// Publish the cache with a single rename, so that no process sees a partial cache.
 	if err := os.Rename(w.Cache, shared); err != nil && !errors.Is(err, fs.ErrExist) {

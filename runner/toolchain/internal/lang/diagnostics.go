@@ -95,10 +95,9 @@ func goDiagnostics() Diagnostics {
 func javaDiagnostics() Diagnostics {
 	return Diagnostics{
 		EditSyntax: sourceedit.Java(),
-		// A class with inlined concatenation loads faster, and the search loads it once for each edit.
 		// With should-stop, javac reports unreachable code together with the errors of types, and not after them.
 		QuickBuildReplacements: []string{
-			" -d ", " -nowarn -Xmaxerrs 9999 -XDshould-stop.ifError=FLOW -XDstringConcat=inline -d ",
+			" -d ", " -nowarn -Xmaxerrs 9999 -XDshould-stop.ifError=FLOW -d ",
 		},
 		ParseStack:   sourceline.JavaStack,
 		FindLoop:     sourceline.JavaLoop,

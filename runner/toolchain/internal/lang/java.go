@@ -91,25 +91,17 @@ func compactFileName(name, code string) string {
 	return name
 }
 
-// javaWithDistinctHashes is the variant for a program that tells objects apart by their identity hashes, as in a
-// comparator that breaks ties. Warm runs cannot reproduce the usual hashes.
-func javaWithDistinctHashes() Variant {
-	return Variant{Name: "distinct hashes", Adapt: func(l Language) Language {
+// plainJava is the variant for a program that needs the usual identity hashes, because it tells objects apart by them
+// or has many such objects as keys. Warm runs cannot reproduce those hashes. The variant also does without our archive
+// of classes, so that a program never fails because of that.
+func plainJava() Variant {
+	return Variant{Name: "plain java", SharesBuild: true, Adapt: func(l Language) Language {
 		l.Run = strings.Replace(l.Run, " "+driver.JavaSameHashes, "", 1)
 		l.ManualRun = strings.Replace(l.ManualRun, " "+driver.JavaSameHashes, "", 1)
 		l.WarmStart = nil
+		l.UsesClassArchive = false
 		return l
 	}}
-}
-
-var javaReadsHash = regexp.MustCompile(`\bidentityHashCode\b|::\s*hashCode\b|\.\s*hashCode\s*\(\s*\)`)
-
-// withoutNeedlessHashVariant spares a program that never asks for a hash the trial of [javaWithDistinctHashes].
-func withoutNeedlessHashVariant(l Language, w *workspace.Dir, _, _ string) (Language, error) {
-	if !javaReadsHash.MatchString(l.CodeBelow(w.Src)) {
-		l.Variants = nil
-	}
-	return l, nil
 }
 
 // mainClasses returns the compiled classes that have a main method. It reads the class files, because a

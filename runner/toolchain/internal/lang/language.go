@@ -51,6 +51,10 @@ type Language struct {
 
 	Build            string   // the command that compiles the program or checks its syntax
 	BuildEnv, RunEnv []string // environment variables for Build and Run, as NAME=value
+	// Precheck is a faster check of the syntax. Build then runs only if it fails, for the sake of its messages.
+	Precheck string
+	// UsesClassArchive is set if Run may start faster by [driver.WithProgramArchive].
+	UsesClassArchive bool
 	// ManualBuild and ManualRun are the commands that a user would type to build and run the program
 	// without isrgrade. Their placeholders refer to the original files, not the copies. They may use
 	// two more placeholders: {stem} is the path of the output without an extension, and {./main} is the

@@ -15,6 +15,10 @@ import (
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
+// pythonPrecheck compiles the main file as py_compile does, whose imports take twice as long as Python's start. Its
+// code has no spaces, since those separate the words of a command.
+const pythonPrecheck = "{python} -I -S -c f=__import__('sys').argv[1];compile(open(f,'rb').read(),f,'exec') {main}"
+
 // pythonPackageRoot returns the folder that contains the top-level package of a Python file. It also reports
 // whether the file imports from that package or from one beside it, and so must be run with python -m.
 func pythonPackageRoot(file, text string) (string, bool) {

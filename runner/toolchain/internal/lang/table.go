@@ -45,6 +45,7 @@ func interpretedLanguages() []Language {
 			// Check the syntax first, so that an error is reported once and not for each case. The
 			// flag -I keeps Python from importing a student's own py_compile.py.
 			Build:            "{python} -I -m py_compile {main}",
+			Precheck:         pythonPrecheck,
 			Run:              "{python} {main}",
 			RunEnv:           []string{"PYTHONDONTWRITEBYTECODE=1", "PYTHONHASHSEED=0"},
 			MainStems:        []string{"__main__"},
@@ -205,6 +206,7 @@ const jvmFlags = " -Xshare:auto -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-Us
 const jvmEncoding = " -Dfile.encoding=UTF-8 -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8 "
 
 const javac = "{javac} -J-Xshare:auto -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -J-XX:-UsePerfData -encoding UTF-8 -proc:none" +
+	" " + driver.JavacInlineStrings +
 	// The encoding properties make javac print its messages in UTF-8, in Java 17 and later.
 	" -J-Dfile.encoding=UTF-8 -J-Dsun.stderr.encoding=UTF-8 -J-Dstderr.encoding=UTF-8"
 
@@ -227,8 +229,7 @@ func jvmLanguages() []Language {
 			Build:                 javac + " {standard} -d {out} {sources}",
 			Standards:             javaStandards(),
 			Run:                   "{java} " + driver.JavaSameHashes + jvmFlags + "-cp {out} {product}",
-			Variants:              []Variant{javaWithDistinctHashes()},
-			Adapt:                 withoutNeedlessHashVariant,
+			Variants:              []Variant{plainJava()},
 			CompileTogether:       true,
 			SourcesInSubfolders:   true,
 			RepeatableMainPattern: `\bvoid\s+main\s*\(`,
@@ -239,6 +240,7 @@ func jvmLanguages() []Language {
 			HostedVersion:         "25",
 			Diagnostics:           javaDiagnostics(),
 			WarmStart:             driver.JavaWarm,
+			UsesClassArchive:      true,
 			ManualBuild:           "javac {standard} -d {folder} {sources}",
 			ManualRun:             "java " + driver.JavaSameHashes + " -cp {folder} {product}",
 			Sample:                "public class Main { public static void main(String[] a) { System.out.println(new java.util.Scanner(System.in).nextLine()); } }",

@@ -12,6 +12,8 @@ type Variant struct {
 	MayDiffer func(l Language, standard string) bool
 	// IsAddition is set if the variant only adds to the usual build something that a program may need to start.
 	IsAddition bool
+	// SharesBuild is set if the variant only starts the same build without options of ours.
+	SharesBuild bool
 	// IsNeeded is set if the variant accepts more programs than the usual tools, and so is also tried on one that they
 	// reject. It reports whether their error message is due to that, for the program in folder. The variant's tools
 	// must then be installed.
