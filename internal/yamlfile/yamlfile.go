@@ -78,14 +78,14 @@ func (f File) Decode(v any) error {
 		return err
 	}
 	if err := yaml.UnmarshalWithOptions(f.Text, v, yaml.Strict()); err != nil {
-		return f.explainError(err)
+		return f.explainError(err, reflect.TypeOf(v))
 	}
 	return nil
 }
 
 // explainError turns an error from the YAML library into a message for the user that includes the line
-// number.
-func (f File) explainError(err error) error {
+// number. The file was decoded into the type root.
+func (f File) explainError(err error, root reflect.Type) error {
 	yamlErr, ok := errors.AsType[yaml.Error](err)
 	if !ok || yamlErr.GetToken() == nil {
 		return fmt.Errorf("%s: %w", f.Name, err)
@@ -97,13 +97,13 @@ func (f File) explainError(err error) error {
 	key := f.keyAt(yamlErr.GetToken())
 	switch {
 	case errors.As(err, new(*yaml.UnknownFieldError)):
-		return fmt.Errorf("%s:%d: there is no key %q here; %s", f.Name, line, word, f.help)
+		return fmt.Errorf("%s:%d: there is no key %q here; %s", f.Name, line, word, f.keyAdvice(root, key))
 	case errors.As(err, new(*yaml.SyntaxError)):
 		return fmt.Errorf("%s:%d: %s", f.Name, line, f.syntaxAdvice(line, yamlErr.GetMessage()))
 	case key == "":
 		return fmt.Errorf("%s:%d: %s is not a table of keys and values; %s", f.Name, line, describeValue(word), f.help)
 	default:
-		return fmt.Errorf("%s:%d: %s is %s; %s", f.Name, line, printable(key), describeValue(word), f.typeAdvice(err))
+		return fmt.Errorf("%s:%d: %s is %s; %s", f.Name, line, printable(key), describeValue(word), f.typeAdvice(root, key))
 	}
 }
 
@@ -116,24 +116,6 @@ func describeValue(word string) string {
 		return "a table"
 	default:
 		return strconv.Quote(word)
-	}
-}
-
-// typeAdvice returns advice for a value of the wrong type.
-func (f File) typeAdvice(err error) string {
-	mistyped, ok := errors.AsType[*yaml.TypeError](err)
-	if !ok {
-		return f.help
-	}
-	switch mistyped.DstType.Kind() {
-	case reflect.Bool:
-		return "give true or false"
-	case reflect.Int, reflect.Int64, reflect.Uint64:
-		return "give a whole number"
-	case reflect.String:
-		return "give text, in double quotes"
-	default:
-		return f.help
 	}
 }
 

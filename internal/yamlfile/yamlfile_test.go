@@ -12,6 +12,12 @@ type sample struct {
 	Title string                    `yaml:"title"`
 	Jobs  int                       `yaml:"jobs"`
 	Table map[string]map[string]int `yaml:"table"`
+	Late  struct {
+		Deduct string `yaml:"deduct,omitempty"`
+		Grace  *int   `yaml:"grace"`
+		Unused int    `yaml:"-"`
+	} `yaml:"late"`
+	Paths []string `yaml:"paths,omitempty"`
 }
 
 func decode(text string) (got sample, err error) {
@@ -44,6 +50,24 @@ func TestEachSyntaxErrorGetsItsOwnAdvice(t *testing.T) {
 	} {
 		if _, err := decode(text); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: got %v; want %q in it", text, err, want)
+		}
+	}
+}
+
+func TestTheAdviceSaysWhatMayStandThere(t *testing.T) {
+	for text, want := range map[string]string{
+		"late: {deduct: 1, max: 4}": `there is no key "max" here; late can have only deduct, grace`,
+		"late:\n  max: 4":           `there is no key "max" here; late can have only deduct, grace`,
+		"lat: 4":                    `there is no key "lat" here; see the manual`,
+		"late: 10%":                 "give a table, as in {KEY: VALUE}, with some of the keys deduct, grace",
+		"late: [1, 2]":              "give a table, as in {KEY: VALUE}, with some of the keys deduct, grace",
+		"late: {deduct: [1, 2]}":    "late.deduct is a list; give a single value, and quote it if it begins with a bracket or a brace",
+		"late: {grace: soon}":       "give a whole number",
+		"table: {a: 5}":             "give a table, as in {KEY: VALUE}",
+		"paths: /opt":               "give a list, as in [VALUE, VALUE]",
+	} {
+		if _, err := decode(text); err == nil || !strings.HasSuffix(err.Error(), want) {
+			t.Errorf("%q: got %v; want it to end with %q", text, err, want)
 		}
 	}
 }

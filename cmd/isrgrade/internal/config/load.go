@@ -13,7 +13,7 @@ import (
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/internal/inputfile"
-	"isrgrade/internal/suggest"
+	"isrgrade/internal/lists"
 	"isrgrade/internal/yamlfile"
 )
 
@@ -87,8 +87,12 @@ func readYAML(name string) (yamlfile.File, error) {
 	if err != nil {
 		return yamlfile.File{}, usage.Errorf("read the settings: %w", err)
 	}
-	file, err := yamlfile.New(name, text, "`"+
-		suggest.Command("batch --print-config")+"` shows the main keys and their values")
+	var keys []string
+	for _, key := range Keys() {
+		table, _, _ := strings.Cut(key.Name, ".")
+		keys = lists.AppendNew(keys, table)
+	}
+	file, err := yamlfile.New(name, text, "this file can have only "+strings.Join(keys, ", "))
 	return file, usage.Wrap(err)
 }
 
