@@ -43,8 +43,8 @@ func New(c *console.Console) *cli.Command {
 			"in it is one submission. The layouts of Canvas, Moodle, Blackboard, Brightspace, Sakai, " +
 			"Gradescope, GitHub Classroom and Classroom 50 are recognized. " +
 			"Without DIR, batch downloads what is new from the Moodle assignment that the key moodle names. " +
-			"If a run is interrupted, run the same command again to continue. A run keeps the settings and flags " +
-			"of the last one, until you change a key in grading.yaml or give --config. Without that file, " +
+			"If a run is interrupted, run the same command again to continue. A run keeps the flags " +
+			"of the last one, until you edit their keys in grading.yaml or give --config. Without that file, " +
 			"a first run adds the hidden cases of isrgrade init, unless a flag chooses the cases " +
 			"or --config is \"\".\n\n" +
 			"Example: isrgrade batch submissions -o graded\n" +
@@ -182,7 +182,7 @@ func batchPlan(
 	if err != nil {
 		return batch.Plan{}, err
 	}
-	stored, err := setup.SettingsToStore(cfg.Persistent(), persistentFlags(ctx, cfg, state))
+	stored, err := setup.SettingsToStore(cfg.Persistent(), persistentFlags(ctx, cfg), state)
 	if err != nil {
 		return batch.Plan{}, err
 	}

@@ -32,11 +32,11 @@ import (
 func settingsNotes(ctx *cli.Context, cfg config.Config, state *session.StoredState, stated manifest.Stated) []string {
 	out := ctx.String("output")
 	notes := cfg.NewSeedNotes(out)
-	if kept := keptSettings(cfg, state, stated.Values); len(kept) > 0 && cfg.KeepsLastRun() {
+	if kept := keptSettings(ctx, cfg, state, stated.Values); len(kept) > 0 {
 		notes = append(notes, fmt.Sprintf("keeping the settings of the last run (%s); %s shows them",
 			strings.Join(kept, ", "), suggest.Command("batch --print-config -o %s", out)))
 	}
-	if ended := endedFlags(cfg, state, stated); len(ended) > 0 {
+	if ended := endedFlags(cfg, state, stated); len(ended) > 0 && ctx.IsSet("config") {
 		const text = "the settings are now those of %s, so these flags of earlier runs no longer apply: %s"
 		notes = append(notes, fmt.Sprintf(text, cfg.SettingsFile(), strings.Join(ended, ", ")))
 	}
@@ -56,10 +56,18 @@ func settingsNotes(ctx *cli.Context, cfg config.Config, state *session.StoredSta
 	return notes
 }
 
-// keptSettings lists the settings of cfg that neither its file nor a flag gives, and that differ from the defaults. In
-// a run that reuses the stored settings, these are the ones that it keeps from the last run. Each is listed by its
-// dotted key.
-func keptSettings(cfg config.Config, state *session.StoredState, values map[string]string) []string {
+// keptSettings lists the dotted keys of the settings that this run keeps from the last one: those that neither its file
+// nor its command line gives, and that differ from the defaults.
+func keptSettings(ctx *cli.Context, cfg config.Config, state *session.StoredState, values map[string]string) []string {
+	if !cfg.KeepsLastRun() && len(cfg.KeptFlags()) == 0 {
+		return nil
+	}
+	var given []string
+	for _, key := range config.Keys() {
+		if key.Flag != "" && ctx.IsSet(key.Flag) {
+			given = append(given, key.FlagPaths()...)
+		}
+	}
 	base, _ := config.Load("", "") // it cannot fail without a file
 	if file := cfg.AsWritten(); file != nil {
 		base = *file
@@ -77,7 +85,7 @@ func keptSettings(cfg config.Config, state *session.StoredState, values map[stri
 	var kept []string
 	for _, path := range slices.Sorted(maps.Keys(values)) {
 		switch {
-		case values[path] == baseValues[path] || cfg.Origin(path) == config.FromFlag:
+		case values[path] == baseValues[path] || slices.Contains(given, path):
 		case path == "allow-read": // show the paths too, because they weaken the sandbox
 			kept = append(kept, path+" "+values[path])
 		default: // show only the key, because the value may be a secret seed
@@ -89,10 +97,8 @@ func keptSettings(cfg config.Config, state *session.StoredState, values map[stri
 
 // persistentFlags returns the names of the flags that the output folder's settings come from after this run. The name
 // "config" stands for a run that did without a settings file on purpose.
-func persistentFlags(ctx *cli.Context, cfg config.Config, state *session.StoredState) (flags []string) {
-	if cfg.KeepsLastRun() {
-		flags = setup.LastFlags(state)
-	}
+func persistentFlags(ctx *cli.Context, cfg config.Config) []string {
+	flags := cfg.KeptFlags()
 	for _, key := range config.Keys() {
 		isForOneRun := key.Name == "show" && (cfg.Persistent().Show != cfg.Show || ctx.IsSet("only"))
 		if key.Has(config.Stored) && cfg.Origin(key.FlagPaths()[0]) == config.FromFlag && !isForOneRun {
@@ -105,7 +111,7 @@ func persistentFlags(ctx *cli.Context, cfg config.Config, state *session.StoredS
 	return flags
 }
 
-// endedFlags returns the flags of earlier runs whose values this run replaces with those of a settings file.
+// endedFlags returns the flags of earlier runs whose values this run replaces with those of the file of --config.
 func endedFlags(cfg config.Config, state *session.StoredState, stated manifest.Stated) (ended []string) {
 	hasEnded := func(path string) bool {
 		return cfg.Origin(path) != config.FromFlag && stated.Values[path] != stated.LastValues[path]

@@ -65,8 +65,9 @@ type Config struct {
 	base       Origin  // of the settings to which the flags were applied
 	asWritten  *Config // see [Config.AsWritten]
 	origins    map[string]Origin
-	baseShow   string // the value of show before the flags were applied
-	seedSource string // see [Inputs.SeedSource]
+	keptFlags  []string // see [Config.KeptFlags]
+	baseShow   string   // the value of show before the flags were applied
+	seedSource string   // see [Inputs.SeedSource]
 }
 
 // weight is the relative weight of a part of the suite, or a number of points, as the file spells it.

@@ -22,6 +22,8 @@ type storedSettings struct {
 	Config string `json:"config"` // in the format of grading.yaml
 	// Flags names the flags of this and earlier runs that still apply. It is nil if they are unknown.
 	Flags []string `json:"flags"`
+	// Written has the [config.Config.WrittenValues] of the settings file that was last read. It is nil if they are unknown.
+	Written map[string]string `json:"written,omitzero"`
 	// Release 1.3.0 stored the next two settings here, and not in Config. They are read only to open its output folders.
 	Locate    bool     `json:"locate,omitempty"`
 	AllowRead []string `json:"allow_read,omitempty"`
@@ -42,10 +44,11 @@ func LastConfig(out string, state *session.StoredState) (config.Config, error) {
 
 // LastFlags returns the names of the flags that the settings of the last run came from. It returns nil only if
 // that run has not stored them.
-func LastFlags(state *session.StoredState) []string {
-	var stored storedSettings
-	_ = json.Unmarshal(state.Settings(), &stored) // A folder without settings has no flags.
-	return stored.Flags
+func LastFlags(state *session.StoredState) []string { return lastStored(state).Flags }
+
+func lastStored(state *session.StoredState) (stored storedSettings) {
+	_ = json.Unmarshal(state.Settings(), &stored) // A folder without settings has stored nothing.
+	return stored
 }
 
 // readLastRun returns what the output folder out remembers, for a command with the given file and flags.
@@ -64,9 +67,11 @@ func readLastRun(out string, state *session.StoredState, in config.Inputs) (conf
 	// Drop the paths that do not exist here: another machine may have graded a shard and stored them.
 	settings.AllowRead = lists.Filter(settings.AllowRead, osfile.Exists)
 	settings = followAssignment(out, state, settings)
-	last.Settings = &settings
-	if read := LastFile(state); in.File != nil && in.File.IsFound() && in.File.File().HasSettingsOf(read) {
-		last.HasReadFile = read.IsGone || osfile.SameFile(read.Path, in.File.File().Path)
+	last.Settings, last.Flags, last.Written = &settings, LastFlags(state), lastStored(state).Written
+	if read := LastFile(state); in.File != nil && in.File.IsFound() {
+		isSame := osfile.SameFile(read.Path, in.File.File().Path)
+		last.HasReadFile = in.File.File().HasSettingsOf(read) && (isSame || read.IsGone)
+		last.HasEditedFile = isSame && !last.HasReadFile
 	}
 	in.Last = last
 	_, statErr := os.Stat(settings.DialectFile())
@@ -84,12 +89,17 @@ func IsFileOf(state *session.StoredState, file *config.Config) bool {
 }
 
 // SettingsToStore returns the storedSettings of a run with the named flags, as JSON.
-func SettingsToStore(cfg config.Config, flags []string) ([]byte, error) {
+func SettingsToStore(cfg config.Config, flags []string, state *session.StoredState) ([]byte, error) {
 	text, err := cfg.Stored()
 	if err != nil {
 		return nil, err
 	}
-	return json.Marshal(storedSettings{Track: cfg.Track, Config: text, Flags: append([]string{}, flags...)})
+	stored := storedSettings{Track: cfg.Track, Config: text, Flags: append([]string{}, flags...)}
+	stored.Written = lastStored(state).Written
+	if file := cfg.AsWritten(); file != nil {
+		stored.Written = file.WrittenValues()
+	}
+	return json.Marshal(stored)
 }
 
 // ReadGrades reads the results from path, which is an output folder or the results.json in it. It first rewrites the

@@ -85,19 +85,11 @@ func findEdits(out string) (edits, error) {
 		return e, nil
 	}
 	e.written, err = config.Load(read.Path, "")
-	if err == nil && slices.Contains(flags, "track") {
-		e.written, err = e.written.ForTrack(last.Track)
+	if err != nil || e.written.IsEmpty() {
+		return e, err
 	}
-	if err == nil && !e.written.IsEmpty() {
-		e.keys = editedKeys(last, e.written, flags)
-	}
-	return e, err
-}
-
-// editedKeys returns the keys on which a score depends, and that a file now sets differently from a run with the
-// named flags.
-func editedKeys(last, file config.Config, flags []string) []config.Key {
-	return slices.DeleteFunc(config.DifferentKeys(last, file, config.AffectsGrades), func(key config.Key) bool {
-		return slices.Contains(flags, key.Flag)
-	})
+	run := config.LastRun{Settings: &last, HasEditedFile: true, Flags: flags, Written: lastStored(state).Written}
+	next := config.Resolve(config.Inputs{File: &e.written, Last: run})
+	e.keys = config.DifferentKeys(last, next, config.AffectsGrades)
+	return e, nil
 }
