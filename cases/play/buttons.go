@@ -13,8 +13,9 @@ import (
 // Group is a set of buttons in the playground: either those for one broker or those for the
 // partition as a whole.
 type Group struct {
-	Name    string  `json:"name"`
-	Buttons []Press `json:"buttons"`
+	Name     string  `json:"name"`
+	Buttons  []Press `json:"buttons"` // all of the track's, so that no press moves one; none if all would be off
+	IsBroker bool    `json:"isBroker"`
 	// Runs is the command that the broker sends automatically as time passes, or "".
 	Runs string `json:"runs"`
 	// Routine has the partition's automatic commands, which may follow each other in this order.
@@ -26,14 +27,15 @@ type Group struct {
 type Press struct {
 	Label string `json:"label"`
 	Line  string `json:"line"`
-	// Problem says why the command is not valid with the user's number, or is "". Line is then empty.
+	// Problem says why the command is not valid, or is "". Line is then empty.
 	Problem string `json:"problem,omitempty"`
+	IsOff   bool   `json:"isOff,omitempty"` // another number would not make it valid either
 }
 
 // noBroker takes the place of a broker's index in the group for the whole partition.
 const noBroker = -1
 
-// Buttons returns buttons for the commands that could validly follow the trace at time t, in ms.
+// Buttons returns buttons for the commands that may follow the trace at time t, in ms.
 // The first group is for the partition as a whole, and one group for each broker follows. Buttons
 // returns no groups if the trace is invalid. The user's number takes the place of {number}; see [cases.Button].
 func Buttons(track *cases.Track, text string, t int64, number string) []Group {
@@ -79,15 +81,12 @@ func newButtonBuilder(track *cases.Track, text string, t int64, number string) (
 }
 
 func (b *buttonBuilder) group(name string, broker int) Group {
-	group := Group{Name: name, Buttons: []Press{}}
+	group := Group{Name: name, Buttons: []Press{}, IsBroker: broker != noBroker}
 	for _, button := range b.track.Buttons {
 		if strings.Contains(button.Line, "{broker}") != (broker != noBroker) {
 			continue
 		}
-		press, ok := b.press(button, broker)
-		if !ok {
-			continue
-		}
+		press := b.press(button, broker)
 		// Two buttons may have the same command for a while. Both stay, so that no button moves while the cluster runs.
 		if !slices.ContainsFunc(group.Buttons, func(p Press) bool { return p.Label == press.Label }) {
 			group.Buttons = append(group.Buttons, press)
@@ -96,24 +95,28 @@ func (b *buttonBuilder) group(name string, broker int) Group {
 			group.Runs = press.Line
 		}
 	}
+	if !slices.ContainsFunc(group.Buttons, func(p Press) bool { return !p.IsOff }) {
+		group.Buttons = []Press{}
+	}
 	return group
 }
 
-// press returns a button, and reports whether the page shows it. One that only the user's number makes invalid stays,
-// with the reason, so that typing a number moves no button.
-func (b *buttonBuilder) press(button cases.Button, broker int) (Press, bool) {
+// press returns a button, with the reason if its command is not valid.
+func (b *buttonBuilder) press(button cases.Button, broker int) Press {
 	label := strings.ReplaceAll(button.Label, "{number}", b.number)
 	withNumber := func(number string) string { return strings.ReplaceAll(button.Line, "{number}", number) }
 	if line, ok := b.validLine(withNumber(b.number), broker); ok {
-		return Press{Label: label, Line: line}, true
+		return Press{Label: label, Line: line}
 	}
-	for _, number := range []string{"1", "0"} {
-		if _, ok := b.validLine(withNumber(number), broker); ok {
-			line, _ := b.expand(withNumber(b.number), broker, b.minUnused)
-			return Press{Label: label, Problem: problemText(b.reader.Try(b.timed(line)))}, true
-		}
+	helps := func(number string) bool {
+		_, ok := b.validLine(withNumber(number), broker)
+		return ok
 	}
-	return Press{}, false
+	press := Press{Label: label, Problem: "the leader lacks a value that it needs", IsOff: !helps("1") && !helps("0")}
+	if line, ok := b.expand(withNumber(b.number), broker, b.minUnused); ok {
+		press.Problem = problemText(b.reader.Try(b.timed(line)))
+	}
+	return press
 }
 
 // routine returns the value of [Group.Routine]. One command can make the next valid, as a request does its answer.

@@ -18,7 +18,7 @@ type Judged struct {
 	// Mistakes lists the mistakes with which a program would have given all of the user's answers
 	// so far. It is empty if the latest answer is right.
 	Mistakes []Named  `json:"mistakes"`
-	Because  []string `json:"because"` // the reasoning for each command
+	Because  []string `json:"because"` // the rule of order if that is wrong, and the reasoning for each command
 }
 
 // Named identifies a mistake by its id and title.
@@ -45,10 +45,17 @@ func (q *Quiz) Judge(answers []Answered) (Judged, bool) {
 		Lines: compareLines(expected, given), Spaced: spacedFields(last.lines),
 		Mistakes: []Named{}, Because: last.reasoning(q.track.Model),
 	}
+	if judged.Reordered {
+		judged.Because = slices.Insert(judged.Because, 0, orderRule(q.track.Model))
+	}
 	if !judged.Right {
 		judged.Mistakes = q.nameMistakes(q.matchingMistakes(all))
 	}
 	return judged, true
+}
+
+func orderRule(model *reference.Model) string {
+	return "The order of the lines. " + model.Grammar.Order
 }
 
 // isReordered reports whether an answer is wrong only in the order of its lines.

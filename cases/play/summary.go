@@ -17,7 +17,8 @@ type Summary struct {
 	// is empty if all answers are right.
 	Named []Named `json:"named"`
 	// Each topic of the catalogue is in one of the next four lists. A question is about a topic if a mistake of that
-	// topic changes its answer, so most questions are about several.
+	// topic changes its answer, so most questions are about several. After an answer in the wrong order,
+	// Review ends with the rule of order.
 	Review  []string `json:"review"`  // a wrong answer points to the topic
 	Unclear []string `json:"unclear"` // an answer about the topic was wrong, but points to another one
 	Known   []string `json:"known"`   // all answers about the topic were right
@@ -60,6 +61,9 @@ func (q *Quiz) Summarize(answers []Answered) Summary {
 		default:
 			summary.Unasked = append(summary.Unasked, topic)
 		}
+	}
+	if summary.Reordered > 0 {
+		summary.Review = append(summary.Review, orderRule(q.track.Model))
 	}
 	return summary
 }
@@ -113,22 +117,22 @@ type field struct {
 	label string // such as "OFFSET"
 }
 
-// wrongFields returns the fields that a normalized answer lacks or has another value for.
+// wrongFields returns the fields that a normalized answer lacks or has another value for. It pairs the lines as the
+// verdict does.
 func (item *quizItem) wrongFields(answer string) []field {
 	if answer == item.correctAnswer {
 		return nil
 	}
+	read := func(text string) [][]word { return item.read(strings.Split(text, "\n")) }
 	var fields []field
-	for line := range strings.Lines(item.correctAnswer) {
-		var given string
-		given, answer, _ = strings.Cut(answer, "\n")
-		words, reply := strings.Fields(given), ""
-		for word := range strings.FieldsSeq(line) {
-			label, _, isField := strings.Cut(word, "=")
+	for _, line := range compareLines(read(item.correctAnswer), read(answer)) {
+		reply := ""
+		for _, word := range line.Expected {
+			label, _, isField := strings.Cut(word.Text, "=")
 			if reply == "" && label != "T" {
 				reply = label
 			}
-			if isField && !slices.Contains(words, word) {
+			if isField && word.Differs {
 				fields = lists.AppendNew(fields, field{reply, label})
 			}
 		}

@@ -99,11 +99,12 @@ func quickClicksCount(t *testing.T, b browsertest.Tab, dir string) {
 		p.click(produce, count, "")
 	}
 	p.expect(commands, "t=100 PRODUCE m1; t=200 PRODUCE m2; t=300 PRODUCE m3; t=400 PRODUCE m4.")
-	p.click(p.pointAt(button("broker 6", "crash")), 1, "")
-	start := p.pointAt(button("broker 6", "start"))
-	p.click(start, 2, "")
+	crash := p.pointAt(button("broker 6", "crash"))
+	p.click(crash, 1, "")
+	p.click(crash, 2, "")
 	p.expect(commands, "t=500 CRASH 6 lost 0.")
-	p.click(start, 1, "")
+	p.expectText("refused", `"crash" is not possible now`)
+	p.click(p.pointAt(button("broker 6", "start")), 1, "")
 	p.expect(commands, "t=600 START 6.")
 	b.CheckQuiet(t)
 }

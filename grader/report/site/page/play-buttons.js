@@ -53,29 +53,22 @@ async function drawButtons() {
   const now = timeShown() + pause();
   const { groups, problem } = await askButtons(now);
   if (request !== play.asked) return;
-  const focused = { ...document.activeElement.dataset };
-  const usable = groups.filter((group) => group.buttons.length || play.modes[group.name]);
+  const usable = groups.filter((group) => group.buttons.length);
   setChildren(byID("buttons"), usable.map((group) => drawGroup(group, now)));
   if (problem) byID("buttons").append(element("p", { class: "bad", role: "alert" }, `No command can follow: ${problem}.`));
   else if (!usable.length) byID("buttons").append(element("p", {}, "No button applies here. Step forward, or edit the trace."));
   drawRefusal();
-  if (focused.group && !byID("buttons").contains(document.activeElement)) restoreFocus(focused);
 }
 
-// drawRefusal says why a button does not take the number: the one that was pressed last, or else the
-// first, once the user has changed the number.
+// drawRefusal says why a button adds no command: the one that the user has just pressed in vain, or else the first
+// that does not take the number, once the user has changed that.
 function drawRefusal() {
   const all = [...document.querySelectorAll("#buttons [aria-disabled=true]")];
   const isChanged = byID("number").value !== byID("number").defaultValue;
-  const refused = all.find((button) => button === play.pressedButton) ?? (isChanged ? all[0] : null);
-  byID("refused").textContent = refused ? `"${refused.textContent}" needs another number: ${refused.title}.` : "";
-}
-
-// restoreFocus focuses a neighbour of the button that had the focus and is gone, as "crash" is after it is pressed.
-function restoreFocus({ group }) {
-  const all = [...document.querySelectorAll("#buttons button")];
-  const next = all.find((button) => button.dataset.group === group) || all[0] || byID("wait");
-  next.focus();
+  const needsNumber = (button) => !button.classList.contains("off");
+  const refused = all.find((button) => button === play.refusedButton) ?? (isChanged ? all.find(needsNumber) : null);
+  const verdict = refused && (needsNumber(refused) ? "needs another number" : "is not possible now");
+  byID("refused").textContent = refused ? `"${refused.textContent}" ${verdict}: ${refused.title}.` : "";
 }
 
 // setChildren is like replaceChildren, but does not touch the children that stay, which must keep their order.
@@ -94,10 +87,11 @@ function drawGroup(group, now) {
   const row = [...byID("buttons").children].find((one) => one.dataset.group === group.name) ??
     element("div", { class: "group", role: "group", "aria-label": group.name, "data-group": group.name },
       element("span", { class: "group-name" }, group.name));
-  const commands = group.buttons.map(({ label, line, problem }) => {
+  const commands = group.buttons.map(({ label, line, problem, isOff }) => {
     const button = buttonIn(row, label, () => pressLabelled(group.name, label));
     button.title = problem ?? `t=${now} ${line}`;
     button.ariaDisabled = Boolean(problem); // a button that is really disabled would lose the focus
+    button.classList.toggle("off", Boolean(isOff));
     return button;
   });
   setChildren(row, [row.firstChild, ...commands, ...modeButtons(row, group)]);
@@ -106,26 +100,25 @@ function drawGroup(group, now) {
 
 // buttonIn returns the button of a row that has a label, or else a new one, which calls action when it is pressed.
 function buttonIn(row, label, action) {
-  const onclick = (event) => isStrayClick(event) || act(event.currentTarget, action);
+  const onclick = (event) => act(event.currentTarget, action);
   return [...row.children].find((one) => one.dataset.label === label) ??
-    element("button", { type: "button", "data-group": row.dataset.group, "data-label": label, onclick }, label);
+    element("button", { type: "button", "data-label": label, onclick }, label);
 }
 
-// isStrayClick reports whether a click belongs to a double click that began on another button. After a click on
-// "crash", for example, "start" is under the pointer. Quick clicks on one and the same button all count.
-const isStrayClick = (event) => event.detail > 1 && event.currentTarget !== play.pressedButton;
-
 function act(button, action) {
-  play.pressedButton = button;
+  play.refusedButton = button.ariaDisabled === "true" ? button : null;
   drawRefusal();
   return keepButtonsInPlace(action);
 }
 
 // keepButtonsInPlace runs an action that adds commands. In a narrow window, the state above the buttons changes its
-// height with each command, so the page scrolls by as much, unless the buttons are still below the window. While the
-// cluster runs, the state's card does not shrink, or it would jump up and down.
+// height with each command, so the page scrolls by as much, unless the buttons are still below the window. Once the user
+// has scrolled past them, the list of mistakes stays in place instead. While the cluster runs, the state's card does
+// not shrink, or it would jump up and down.
 async function keepButtonsInPlace(action) {
-  const card = byID("state"), top = () => byID("run").getBoundingClientRect().top;
+  const isPast = byID("buttons").getBoundingClientRect().bottom < 0;
+  const anchor = byID(isPast && byID("wrongs").getBoundingClientRect().top < innerHeight ? "wrongs" : "run");
+  const card = byID("state"), top = () => anchor.getBoundingClientRect().top;
   const before = top();
   const keepHeight = (height) => card.style.setProperty("--kept-height", height + "px");
   keepHeight(play.ticking ? card.getBoundingClientRect().height : 0);
@@ -143,9 +136,9 @@ function pressLabelled(name, label) {
   return pressIf(lineIn, timeShown() + pause());
 }
 
-// modeButtons slow down or stop a broker that has an automatic command (group.runs), such as a follower's fetch.
+// modeButtons slow down or stop a broker's automatic command (group.runs), such as a follower's fetch.
 function modeButtons(row, group) {
-  if (!group.runs && !play.modes[group.name]) return [];
+  if (!group.isBroker) return [];
   return [["live", "run"], ["slow", "slow down"], ["stopped", "stop"]].map(([mode, label]) => {
     const button = buttonIn(row, label, () => setMode(group.name, mode));
     button.className = "mode";

@@ -39,10 +39,15 @@ function draw() {
 }
 
 // drawReply shows the replies to the current command beside the buttons. Those at the first difference are in #causes.
+// In a narrow window both are far above the buttons, so #latest repeats them, with the command.
 function drawReply(step) {
-  const lines = replyLines(step, false);
+  const lines = () => {
+    const replies = replyLines(step, false);
+    return replies.length ? replies : [element("span", { class: "reply" }, "no reply")];
+  };
   byID("reply").hidden = play.at === 0 || play.at === play.session.parts + 1;
-  byID("reply").replaceChildren(...(lines.length ? lines : [element("span", { class: "reply" }, "no reply")]));
+  byID("reply").replaceChildren(...lines());
+  byID("latest").replaceChildren(...(play.at ? [element("code", {}, step.command), ...lines()] : ["no command yet"]));
 }
 
 // drawNotes shows the comments before the command. Those of a scene describe a right program, so beside the column of

@@ -12,7 +12,7 @@ const play = {
   saved: null, // the trace as it was last loaded or saved
   modes: {}, // "live", "slow" or "stopped", by the name of a broker's group of buttons
   ticking: null,
-  pressedButton: null, // the one of #buttons that was pressed last
+  refusedButton: null, // the one of #buttons that was pressed last, if it was disabled then
 };
 
 const idOf = (name) => name.split("/")[0];
@@ -102,8 +102,10 @@ function showSession(text, session, at, kept) {
   go(at ?? Infinity);
 }
 
+// go shows a step. An earlier one than the last pauses the cluster, whose next tick would leave that step.
 function go(at) {
   play.at = Math.max(0, Math.min(play.session.steps.length, at));
+  if (play.at < play.session.steps.length) setRunning(false);
   draw();
 }
 
