@@ -35,6 +35,8 @@ type Machine[C, S, R any] struct {
 	// Notes returns the reasoning for a command under the correct rules, one note per
 	// rule that decided something. s is the state before the command; it is not modified.
 	Notes func(c *C, s *S, command *Command) []Note
+	// Unchanged becomes [Model.Unchanged].
+	Unchanged []Unchanged
 	// Invariants checks the invariants. It returns an error if the step from before to after violates one.
 	Invariants func(c *C, before, after *S, command *Command) error
 }

@@ -46,6 +46,8 @@ type Model struct {
 	// lines of a message that tells the student about a violation, or no lines if it finds none.
 	// The program's output is untrusted, so the message must not quote it.
 	Broken func(commands []Command, printed []string) []string
+	// Unchanged is optional; see [Model.WhyUnchanged].
+	Unchanged []Unchanged
 
 	modifiedRules []string // the rules that several mistakes can change at once; see NewModel
 }
@@ -56,7 +58,7 @@ type Model struct {
 func NewModel[C, S, R any](
 	grammar Grammar, newValidator func() Validator, machine Machine[C, S, R], catalogue []Mistake[R], modifiedRules ...string,
 ) *Model {
-	model := &Model{Grammar: grammar, NewValidator: newValidator, modifiedRules: modifiedRules}
+	model := &Model{Grammar: grammar, NewValidator: newValidator, Unchanged: machine.Unchanged, modifiedRules: modifiedRules}
 	for _, mistake := range catalogue {
 		if mistake.Form != "" {
 			model.EffectOnly = append(model.EffectOnly, mistake.Metadata)

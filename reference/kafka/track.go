@@ -16,10 +16,11 @@ func Machine() reference.Machine[Config, State, Rules] {
 		Step:  step,
 		Clone: (*State).Clone,
 		// Fields, Row and SetRow flatten a state into numbers, which the searches for test traces store and compare.
-		Fields: fields,
-		Row:    row,
-		SetRow: setRow,
-		View:   view,
+		Fields:    fields,
+		Row:       row,
+		SetRow:    setRow,
+		View:      view,
+		Unchanged: unchanged(),
 		Notes: func(c *Config, s *State, command *reference.Command) []reference.Note {
 			return notes(c, s, fromGeneric(command))
 		},

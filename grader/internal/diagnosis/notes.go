@@ -18,6 +18,7 @@ type wrongValue struct {
 	// topic is that of the notes that decide it. [reference.ShrinkTopic] stands for any list of brokers.
 	topic   reference.Topic
 	brokers []string // the ids of the brokers that it is about; nil for all
+	owner   string   // the id of the broker that its whole line is about, or ""
 	request string   // the id of the request that its line answers, or ""
 }
 
@@ -52,7 +53,7 @@ func leadingNotes(trace *cases.Trace, d *result.Difference) (notes []result.Note
 	if len(notes) > 0 {
 		notes[len(notes)-1].IsReason = true
 	}
-	return notes
+	return withUnchangedNote(notes, trace, *d)
 }
 
 // notesUpTo returns the notes on the last commands among the given number.
@@ -88,7 +89,7 @@ func wrongValueOf(model *reference.Model, d result.Difference) wrongValue {
 		switch {
 		case value.Arg == nil:
 		case value.Arg.Kind == reference.Broker && value.Name == model.Grammar.Replies[right.Shape].Name:
-			wrong.brokers = []string{value.Text} // the whole line is about this broker
+			wrong.owner, wrong.brokers = value.Text, []string{value.Text}
 		case value.Arg.Kind == reference.ID:
 			wrong.request = value.Text
 		case value.Arg.Kind == reference.Brokers && d.Kind != result.DifferenceValue:
