@@ -153,6 +153,8 @@ func Go() *Syntax {
 		{Find: `\bfor +_, *(\w+) *:= *range +(OPERAND) *\{`, Rank: 1, With: []string{"for index := range $2 { $1 := &$2[index];"}},
 		// `for i, f := range all {` becomes `for i := range all { f := &all[i];`.
 		{Find: `\bfor +([a-z]\w*), *(\w+) *:= *range +(OPERAND) *\{`, Rank: 1, With: []string{"for $1 := range $3 { $2 := &$3[$1];"}},
+		// Let the last word lose its line end. `strings.Split(line, " ")` becomes `strings.Fields(line)`.
+		{Find: `\bstrings\.Split\((OPERAND), *###\)`, With: []string{"strings.Fields($1)"}, Fill: withBlank},
 		// `for id := range ids` becomes `for _, id := range ids`.
 		{Find: `\bfor +(\w+ *:= *range\b)`, With: []string{"for _, $1"}, Rank: 1},
 		// `slices.Min(ends)` becomes `slices.Max(ends)`.
@@ -175,6 +177,8 @@ func C() *Syntax {
 	return &Syntax{Literals: scan.C, Allowlist: cAllowlist(), Switch: cSwitch(), BuildCost: 50, Rules: []Rule{
 		shadowing(`(?:(?:unsigned|long|int|bool|auto|ll|(?:std::)?\w+_t|[A-Z]\w*) *)+`), missingBreak(),
 		missingZero(RankTypical), missingZero(RankLastResort),
+		// Let the last word lose its line end. `strtok(line, " ")` becomes `strtok(line, " \n")`.
+		{Find: `(\bstrtok(?:_r)?\(OPERAND, *)###([,)])`, With: []string{`$1" \n"$2`}, Fill: withBlank},
 		// Drop static from a local variable: `static int n;` becomes `int n;`.
 		{Find: `(\n +)static +`, With: []string{"$1"}},
 		// Use wider, signed types. `int16_t` becomes `long long`.
@@ -225,6 +229,8 @@ func Rust() *Syntax {
 		{Find: `\.get_or_insert(\(BALANCED\);)`, With: []string{" = Some$1"}, Rank: 1},
 		// `all.entry(id).or_insert(n);` becomes `all.insert(id, n);`.
 		{Find: `\.entry\((ARGUMENT)\)\s*\.or_insert\((BALANCED\);)`, With: []string{".insert($1, $2"}, Rank: 1},
+		// Let the last word lose its line end. `line.split(' ')` becomes `line.split_whitespace()`.
+		{Find: `\.split\(###\)`, With: []string{".split_whitespace()"}, Fill: withBlank},
 		// Exclude or include the end of a range. `0..=n` becomes `0..n`.
 		{Find: `\.\.=`, With: []string{".."}, Rank: 1},
 		// `0..n` becomes `0..=n`.

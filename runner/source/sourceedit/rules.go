@@ -1,6 +1,10 @@
 package sourceedit
 
-import "slices"
+import (
+	"regexp"
+	"slices"
+	"strings"
+)
 
 // This file lists the edits that are tried on a wrong program in every language, to find its faulty line.
 // Each undoes a common slip, such as < for <=. [Rule.Find] explains the notation of the patterns.
@@ -132,7 +136,7 @@ func operatorRules() []Rule {
 		operator(RankPossible, `[-+]=`, "="),
 		operator(RankPossible, `(?:-=|=\+)`, "+="),
 		// `leo = n` becomes `leo += n`.
-		{Rank: RankUnlikely, Find: `(\n *OPERAND *)=( *[\w(])`, With: []string{"$1+=$2"}},
+		{Rank: RankUnlikely, Find: `(\n *(OPERAND) *)=( *[\w(])`, With: []string{"$1+=$3"}, Fill: withOrForFlag},
 		// Remove or add a negation. `if (!a)` becomes `if (a)`.
 		{Rank: RankPossible, Find: `([ (])!([\w(])`, With: []string{"$1$2"}},
 		// `if (a)` becomes `if (!a)`.
@@ -143,4 +147,27 @@ func operatorRules() []Rule {
 		{Rank: RankPossible, Find: `(\bif *\(|\bif +|\bcase +)(?:[^()&|{};\n]|\(BALANCED\))+(?:&&|\|\|) *`,
 			With: []string{"$1"}},
 	}
+}
+
+// withOrForFlag is the [Rule.Fill] of the rule that turns = into +=. For a variable that gets a truth value somewhere,
+// that may pass, but nobody would write it. So `in = ok` becomes `in = in || ok`.
+func withOrForFlag(template string, m Match) []string {
+	target, _, _ := strings.Cut(m.Code[m.Start:m.End], "=")
+	name := regexp.MustCompile(`(\w+)(?:\[[^\]]*\])* *$`).FindStringSubmatch(target)
+	if name == nil {
+		return []string{template}
+	}
+	const truthValue = ` *(?:true\b|false\b|!|[^\n;,?{}()]*(?:[^-<>=\n][<>]=?[^<>]|[=!]=)[^\n;?]*[;\n])`
+	if regexp.MustCompile(`\b` + name[1] + `(?:\[[^\]]*\])* *[=:]` + truthValue).MatchString(m.Code) {
+		return []string{"$1= $2 ||$3"}
+	}
+	return []string{template}
+}
+
+// withBlank is a [Rule.Fill] for a match whose only literal must be one blank, such as " ".
+func withBlank(template string, m Match) []string {
+	if at := m.Start + strings.IndexByte(m.Code[m.Start:], '#'); m.Source[at+1] != ' ' {
+		return nil
+	}
+	return []string{template}
 }

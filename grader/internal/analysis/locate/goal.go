@@ -9,6 +9,7 @@ import (
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/mistakesearch"
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 	"isrgrade/runner"
 )
 
@@ -84,6 +85,17 @@ func (g Goal) traces() []trial.Case {
 		all = append(all, mistake.Case)
 	}
 	return all
+}
+
+// hasOneFault reports whether one wrong rule explains all failures. An edit at the faulty line then fixes them all, so
+// one that fixes only some says nothing about that line.
+func (g Goal) hasOneFault() bool {
+	// A change that has no effect alone, such as an equivalent rewrite, only gives the fault its exact form.
+	showsAlone := func(m mistakesearch.Mutation) bool {
+		shows := func(i int) bool { return g.Suite.Engine().Shows(mistakesearch.Hypothesis{m}, g.Cases[i].Trace) }
+		return slices.ContainsFunc(g.Failed, shows)
+	}
+	return len(lists.Filter(g.ExactFaults, showsAlone)) == 1
 }
 
 // casesOf returns the indices of the cases of some stages, or of all cases if stages is nil.

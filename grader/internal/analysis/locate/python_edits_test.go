@@ -2,6 +2,7 @@ package locate
 
 import (
 	"os/exec"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -28,13 +29,31 @@ func TestIntegrationEditsKnowTodaysPython(t *testing.T) {
 		"r._replace(leo=1)\n":     "r = r._replace(leo=1)\n",
 		"copy.replace(s, hw=1)\n": "s = copy.replace(s, hw=1)\n",
 		"last.setdefault(b, 1)\n": "last[b] = 1\n",
+		"w = line.split(' ')\n":   "w = line.split()\n",
+		"f.ok = a >= b\n":         "f.ok = f.ok or a >= b\n",
 		"match a:\n" + low + high: "match a:\n" + high + low,
 	} {
-		python := exec.Command("python3", "-B", "-c", printEdited)
-		python.Dir, python.Stdin = "python", strings.NewReader(wrong)
-		output, err := python.CombinedOutput()
-		if err != nil || !slices.Contains(strings.Split(string(output), "\x00"), right) {
-			t.Errorf("%q does not become %q, only %q; %v", wrong, right, output, err)
+		if edited := editedForms(t, wrong); !slices.Contains(edited, right) {
+			t.Errorf("%q does not become %q, only %q", wrong, right, edited)
 		}
 	}
+	isArithmetic := regexp.MustCompile(`[-+^]=|max\(`).MatchString
+	for source, isNumber := range map[string]bool{
+		"f.ok = a >= b\n": false, "self.ok = True\nf.ok = g()\n": false, "ok[1] = not a\n": false, "f.leo = a\n": true,
+	} {
+		if edited := editedForms(t, source); slices.ContainsFunc(edited, isArithmetic) != isNumber {
+			t.Errorf("%q becomes %q; want arithmetic: %t", source, edited, isNumber)
+		}
+	}
+}
+
+func editedForms(t *testing.T, source string) []string {
+	t.Helper()
+	python := exec.Command("python3", "-B", "-c", printEdited)
+	python.Dir, python.Stdin = "python", strings.NewReader(source)
+	output, err := python.CombinedOutput()
+	if err != nil {
+		t.Fatalf("%v: %s", err, output)
+	}
+	return strings.Split(string(output), "\x00")
 }

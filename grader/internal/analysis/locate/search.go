@@ -232,14 +232,14 @@ func (s *search) trySingle(ctx context.Context, e edit) error {
 	if err != nil {
 		return err
 	}
-	if c.isHarmlessRemoval() {
+	if c.isHarmlessRemoval() && !s.hasOneFault() {
 		s.removals = append(s.removals, c)
 	}
 	// Looking for a second edit is costly, so it is done only for edits that fix the first target.
 	if target == 0 {
 		s.remember(c)
 	}
-	if s.best.edits != nil {
+	if s.best.edits != nil || s.hasOneFault() {
 		return nil
 	}
 	return s.tryAsPartial(ctx, c)

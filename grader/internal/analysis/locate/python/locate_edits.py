@@ -113,6 +113,22 @@ def is_guard(node: ast.AST) -> bool:
     return isinstance(node, (ast.If, ast.For)) and not node.orelse
 
 
+def is_truth_value(node: ast.AST) -> bool:
+    if isinstance(node, ast.BoolOp):
+        return any(map(is_truth_value, node.values))
+    if isinstance(node, ast.UnaryOp):
+        return isinstance(node.op, ast.Not)
+    return isinstance(node, ast.Compare) or isinstance(node, ast.Constant) and isinstance(node.value, bool)
+
+
+def last_name(target: ast.AST) -> str:
+    """Returns the name, attribute or key by which other code reaches the same variable."""
+    if isinstance(target, ast.Subscript):
+        key = target.slice
+        return repr(key.value) if isinstance(key, ast.Constant) else last_name(target.value)
+    return str(getattr(target, "attr", getattr(target, "id", "")))
+
+
 def wrappable(node: ast.AST) -> list[tuple[ast.expr, list[bytes]]]:
     """Returns the values in a node, each with the patterns to try around it."""
     converted = [b"int(%s)", b"str(%s)"]
@@ -181,12 +197,43 @@ class Editor:
     def rounds_of_search(self) -> list[Iterator[Edit]]:
         """Adds the edits of tests, ahead of those that could have the same effect on another line."""
         first, second, third, last = self.rounds()
-        return [
-            itertools.chain(first, self.lost_results(), self.case_moves()),
-            itertools.chain(self.removals(), self.needless_tests(), self.cleared_bits(), second),
+        rounds = [
+            itertools.chain(first, self.line_ends(), self.lost_results(), self.case_moves()),
+            itertools.chain(self.removals(), self.needless_tests(), self.cleared_bits(), self.kept_flags(), second),
             itertools.chain(self.join_tests(), third),
             last,
         ]
+        accidents = set(self.arithmetic_on_flags())
+        return [(edit for edit in edits if edit not in accidents) for edits in rounds]
+
+    def flag_assignments(self) -> list[ast.Assign | ast.AugAssign]:
+        """Returns the assignments to the variables that get a truth value somewhere."""
+        assignments = (ast.Assign, ast.AugAssign)
+        everywhere = [operands(node) for node in self.all_nodes if isinstance(node, assignments)]
+        flags = {last_name(target) for target, value in everywhere if is_truth_value(value)}
+        nodes = [node for node in ast.walk(self.tree) if isinstance(node, assignments)]
+        return [node for node in nodes if last_name(operands(node)[0]) in flags]
+
+    def kept_flags(self) -> Iterator[Edit]:
+        """Lets an assignment only set a flag, or only clear it."""
+        for node in self.flag_assignments():
+            if isinstance(node, ast.Assign) and not isinstance(node.value, ast.Constant):
+                target, value = map(self.text, operands(node))
+                if isinstance(node.value, (ast.BoolOp, ast.IfExp)):
+                    value = b"(%s)" % value
+                yield from self.replace(node.value, [b"%s or %s" % (target, value), b"%s and %s" % (target, value)])
+
+    def arithmetic_on_flags(self) -> Iterator[Edit]:
+        """Yields the edits that treat a flag as a number. They may pass, but nobody would write them."""
+        for node in self.flag_assignments():
+            yield from (e for e in self.operators(node) if e.text.strip(b"() \n\\") in (b"+=", b"-=", b"^="))
+            yield from (e for e in self.replace(node, self.replacements(node)) if b" = max(" in e.text)
+
+    def line_ends(self) -> Iterator[Edit]:
+        """Splits at all white space, so that the last word loses its line end."""
+        for node in ast.walk(self.tree):
+            if isinstance(node, ast.Call) and re.search(rb"""\.split\((["']) \1\)$""", self.text(node)):
+                yield from self.replace(node.args[0], [b""])
 
     def lost_results(self) -> Iterator[Edit]:
         """Assigns the copy that a call returns, or assigns always in place of setdefault."""
