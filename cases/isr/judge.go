@@ -35,8 +35,8 @@ type stepJudge struct {
 	// hadWrongLEO is set once the program has printed a wrong LEO. Its ISR and HW may then be wrong for that reason alone, so
 	// the rules on when followers leave or join, and on how far the HW rises, are no longer checked.
 	hadWrongLEO bool
-	// hadWrongISR is set once the program has printed a wrong ISR. It may then have computed its HW correctly, but from
-	// other members than those that it prints.
+	// hadWrongISR is set once the program has printed a wrong ISR. It may then have computed its HW and WRITES
+	// correctly, but from other members than those that it prints.
 	hadWrongISR bool
 	steps       []gen.Step
 }
@@ -274,6 +274,6 @@ func (j *stepJudge) judgeWrites() {
 		observed += " If its comparison is right, it may count a member twice."
 	}
 	isWrong := *j.now.writable != (size >= j.config.MinISR)
-	j.add(gen.Step{Rule: "writable", Stage: stage}, size < j.config.MinISR, isWrong, observed, does, size,
-		j.config.MinISR)
+	step := gen.Step{Rule: "writable", Stage: stage, IsSymptom: j.hadWrongISR}
+	j.add(step, size < j.config.MinISR, isWrong, observed, does, size, j.config.MinISR)
 }

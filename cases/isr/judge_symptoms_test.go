@@ -40,3 +40,18 @@ func TestAWrongHWAfterAWrongISRIsOnlyASymptom(t *testing.T) {
 		})
 	}
 }
+
+// The program may count other members than those that it prints, because of the fault that has spoiled its ISR.
+func TestWrongWritesBesideAWrongISRAreOnlyASymptom(t *testing.T) {
+	trace, err := new(Track()).Parse("trace", []byte("LAG_MAX 500\nMIN_ISR 3\nREPLICAS 5 6 7\nt=600 STATUS\n"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for members, isSymptom := range map[string]bool{"5": false, "5,7": true} {
+		steps := judgeSteps(trace, []string{"t=600 LEO=0 HW=0 ISR=" + members + " WRITES=OK"})
+		at := slices.IndexFunc(steps, func(step gen.Step) bool { return step.Rule == "writable" && step.Broken != "" })
+		if at < 0 || steps[at].IsSymptom != isSymptom {
+			t.Errorf("with ISR=%s, the steps are %+v; want writable broken, as a symptom: %t", members, steps, isSymptom)
+		}
+	}
+}

@@ -35,8 +35,8 @@ type Claim struct {
 	Fields string `json:"fields,omitempty"`
 	// FailsFrom is the stage of the first failed visible case that triggers the mistake, or "" if that is not known.
 	FailsFrom string `json:"fails_from,omitempty"`
-	// FollowsISR reports that the mistake is one of the HW, and that its example has a wrong ISR too. The program may
-	// then compute the HW correctly from that ISR.
+	// FollowsISR reports that the mistake is one of the HW or of WRITES, and that its example has a wrong ISR too. The
+	// program may then compute that field correctly from that ISR.
 	FollowsISR bool `json:"follows_isr,omitempty"`
 	// Variant is the variant of the mistake, counting from 0.
 	Variant int `json:"way,omitempty"`

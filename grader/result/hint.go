@@ -45,6 +45,7 @@ const (
 	HintNotAValue       = "not-a-value"
 	HintExtraFirstLine  = "extra-first-line"
 	HintExtraReply      = "extra-reply"
+	HintOutOfOrder      = "out-of-order"
 	HintReadsPastEnd    = "reads-past-end"
 	HintCannotStart     = "cannot-start"
 	HintCrash           = "crash"
@@ -74,7 +75,7 @@ func (h Hint) String() string {
 func (h Hint) IsAboutOutput() bool {
 	return h.isOverlookable() || slices.Contains([]string{
 		HintInexactFormat, HintMalformedReply, HintMissingField, HintNotAValue, HintExtraFirstLine, HintReadsPastEnd,
-		HintExtraReply,
+		HintExtraReply, HintOutOfOrder,
 	}, h.Kind)
 }
 

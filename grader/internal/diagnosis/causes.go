@@ -48,12 +48,13 @@ func (s *subject) addCauses(ctx context.Context, d *Diagnosis) error {
 }
 
 // markFollowsISR sets [result.Claim.FollowsISR]. An example has as few other faults as could be found, so if its ISR is
-// wrong too, the HW has not been seen to be wrong on its own.
+// wrong too, a field that is computed from the ISR has not been seen to be wrong on its own.
 func (s *subject) markFollowsISR(d *Diagnosis) {
-	hw, isr := s.exercise.Word(reference.LabelHW), s.exercise.Word(reference.LabelISR)
+	isr := s.exercise.Word(reference.LabelISR)
+	followers := []string{s.exercise.Word(reference.LabelHW), s.exercise.Word(reference.LabelWrites)}
 	for i, claim := range d.Mistakes {
 		example := claim.Counterexample
-		if claim.Fields != hw || claim.ByEffect || example == nil {
+		if !slices.Contains(followers, claim.Fields) || claim.ByEffect || example == nil {
 			continue
 		}
 		expected, actual := wording.LineAt(example.Expected, example.Line), wording.LineAt(example.Actual, example.Line)

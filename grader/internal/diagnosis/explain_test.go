@@ -11,6 +11,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 	"isrgrade/internal/debuglog"
 	"isrgrade/internal/testing/tier"
 	"isrgrade/reference/isr"
@@ -27,6 +28,7 @@ func samplePrograms() map[string]program {
 			return replaced(programOf(rulesWith())(trace), `^(t=\d{5,}) `, "${1}0 ")
 		},
 		"crashing": func(*cases.Trace) []string { return nil },
+		"silent":   func(*cases.Trace) []string { return []string{} },
 		"hanging":  func(*cases.Trace) []string { return []string{hangs} },
 		"chatty":   func(trace *cases.Trace) []string { return append(programOf(rulesWith())(trace), "debug: done") },
 		"flaky": func(trace *cases.Trace) []string {
@@ -75,6 +77,9 @@ func TestTheListSaysWhatRuns(t *testing.T) {
 	for name, program := range samplePrograms() {
 		var log strings.Builder
 		in := inputOf(t, program, 150)
+		if name == "silent" {
+			in.Scored.Hints = result.HintList{{Kind: result.HintNoOutput, FixFirst: true}}
+		}
 		if name == "unknown" {
 			in.LastFinding.Input = "LAG_MAX 2\nMIN_ISR 1\nREPLICAS 5 6\nt=2 STATUS\n"
 		}

@@ -38,6 +38,7 @@ func TestEachOutputErrorHasOneHint(t *testing.T) {
 		{`REPLICAS\n`, "REPLICAS", "no-line-ends", "no newline after the reply"},
 		{`(.*=)(NOT_\w+)`, "$2\n${1}None", "not-a-value", "printed instead of returned"},
 		{`(?m)^(t=\d+ LEO=\d+ )(.*\n)(.*\n)`, "$1$3$2", "no-line-ends", "in the middle of another"},
+		{`(?m)^(t=.*)( WRITES=.*\n)(t=.*)( WRITES=.*\n)(t=.*)( WRITES=.*\n)`, "$1$3$5$2$4$6", "out-of-order", "another order"},
 		{`(?m)^t=.*`, "hello", "malformed-reply", "`hello`, which is not a reply"},
 		{`(.*\n)\z`, "$1$1", "last-command-twice", "last reply twice"},
 		{`(?m)^t=`, ">>> checking\nt=", hints.DebugPrint, "`>>> checking`"},

@@ -17,6 +17,9 @@ func (s *subject) diagnose(ctx context.Context, d *Diagnosis) error {
 		}
 		return s.finishExamples(ctx, d)
 	}
+	if err := s.explainSilence(ctx, d); err != nil {
+		return err
+	}
 	// 1. Look for one cause of all failures: faults of output, an absent header line, known mistakes that reproduce
 	// every run, output that varies, or the size of the input. An absent header line does not end the search.
 	search, err := s.findSoleCause(ctx, d)

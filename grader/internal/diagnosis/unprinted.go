@@ -102,10 +102,20 @@ func (s *subject) hasReached(d *Diagnosis, stage string) bool {
 
 // markUnprinted marks the examples that lack a kind of line which the program never prints.
 func (s *subject) markUnprinted(d *Diagnosis) {
-	for _, example := range s.shownTraces(d) {
-		if kind := s.missingKind(example.Difference); kind != "" && s.neverPrints(kind) {
-			example.Difference.Title = neverPrintsTitle + kind
-			example.Difference.IsNeverPrinted = true
+	mark := func(difference *result.Difference) {
+		if kind := s.missingKind(difference); kind != "" && s.neverPrints(kind) {
+			difference.Title, difference.IsNeverPrinted = neverPrintsTitle+kind, true
 		}
+	}
+	for _, example := range s.shownTraces(d) {
+		mark(example.Difference)
+	}
+	if d.Remaining == nil || d.Remaining.Example == "" {
+		return
+	}
+	// This case is the example if the residual has no trace. The caller keeps its difference, so mark a copy.
+	if c := d.caseNamed(d.Remaining.Example); c.Difference != nil {
+		c.Difference = new(*c.Difference)
+		mark(c.Difference)
 	}
 }

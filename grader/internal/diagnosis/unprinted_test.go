@@ -1,6 +1,7 @@
 package diagnosis_test
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -142,4 +143,24 @@ func titlesOf(r result.Result) (titles []string) {
 		titles = append(titles, f.Title)
 	}
 	return titles
+}
+
+func TestALineThatIsNeverPrintedIsOneFindingBesideAnotherMistake(t *testing.T) {
+	t.Parallel()
+	suite := suiteOfTrack(t, "produce")
+	other := mistakesearch.Hypothesis{{Entry: suite.engine().Find("required-is-first")}}
+	closed := regexp.MustCompile(`CLOSED=(\d+)`)
+	program := scriptedProgram{simulatedProgram(suite), func(trace *cases.Trace) (lines []string) {
+		for _, line := range suite.engine().Lines(other, trace) {
+			lines = append(lines, closed.ReplaceAllString(line, "PRODUCE=$1 ERROR=NOT_LEADER_OR_FOLLOWER OFFSET=-1"))
+		}
+		return lines
+	}}
+	var titles []string
+	for _, f := range findings.Of(gradeProgram(t, suite, program), false /* detailed */).Findings {
+		titles = append(titles, f.Title)
+	}
+	if len(titles) != 2 || strings.Count(strings.Join(titles, "\n"), "CLOSED") != 1 {
+		t.Errorf("the findings are %q, want the mistake and one on CLOSED", titles)
+	}
 }

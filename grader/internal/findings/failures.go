@@ -110,6 +110,9 @@ func (b builder) hint(hint result.Hint, seenIn *result.CaseResult) Finding {
 	if f.Example != nil {
 		f.Example.Notes = nil // the rules have nothing to do with the fault
 	}
+	if f.Example != nil && (hint.Kind == result.HintOutOfOrder || hint.Kind == result.HintNoLineEnds) {
+		f.Example.Wrong = -1 // the wrong line has replies to later commands, so the input must not end early
+	}
 	if seenIn != nil && f.Kind == Output && !b.differsBy(hint, *seenIn) {
 		f.Example = &Example{Input: f.Example.Input, Wrong: -1, Case: seenIn}
 	}
@@ -143,7 +146,7 @@ func (b builder) differsBy(hint result.Hint, c result.CaseResult) bool {
 		return false
 	}
 	return hint.Kind == result.HintInexactFormat || hint.Kind == result.HintExtraFirstLine ||
-		!(&trial.Difference{Field: c.Field}).IsInField()
+		hint.Kind == result.HintOutOfOrder || !(&trial.Difference{Field: c.Field}).IsInField()
 }
 
 // withHint adds a hint to the finding of a crash. The first one that gives a cause takes over the title and the

@@ -115,7 +115,8 @@ func (b builder) mistake(claim result.Claim) Finding {
 	if claim.FollowsISR {
 		f.rank = consequence
 		f.details = append(f.details, f.Text...)
-		f.Text = NoteLabel.of("The ISR is wrong in this reply too. Correct that first, since the HW may only follow it")
+		f.Text = NoteLabel.of("The ISR is wrong in this reply too. Correct that first, since " + claim.Fields +
+			" may only follow it")
 		f.Title += ", perhaps only because its ISR is wrong"
 	}
 	f.Text = slices.Concat(NoteLabel.of(f.Example.earlierFault()), f.Text)

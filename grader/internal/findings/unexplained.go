@@ -55,8 +55,7 @@ func (b builder) withUnexplained(others []Finding) []Finding {
 	case len(others) > 0 && others[0].Example == nil && others[0].rank == blocking && len(OfKind(others, Mistake)) == 0:
 		others[0].Example = f.Example // a hint that names no case explains the failures
 		return others
-	case b.resemblesProven(f.Example) && f.Stage == "",
-		f.lacksUnprintedLine() && slices.ContainsFunc(others, Finding.isUnprintedKind):
+	case b.resemblesProven(f.Example) && f.Stage == "", slices.ContainsFunc(others, f.repeats):
 		return others
 	case f.Example != nil && f.Example.Text != "":
 		f.Title = cmp.Or(f.Example.Title, f.Example.Text)
@@ -93,6 +92,19 @@ func (b builder) withFurtherFailures(all []Finding) []Finding {
 // that the diagnosis found wrong.
 func (b builder) spoilsReplies(f Finding) bool {
 	return f.Is(Output, Hint) && f.Key != result.FaultCrash && !f.IsAmong(b.Hints.Overlookable())
+}
+
+// repeats reports whether the finding's example shows what that of another one does: the same wrong reply to the same
+// trace, or the lack of the same kind of line, which the program never prints.
+func (f Finding) repeats(other Finding) bool {
+	if f.Example == nil || other.Example == nil || other.IsMinor {
+		return false
+	}
+	if other.lacksUnprintedLine() && f.Example.Title == other.Example.Title {
+		return true
+	}
+	isSameLine := f.Example.Trace != nil && f.Example.Line == other.Example.Line
+	return isSameLine && slices.Equal(f.Example.Input, other.Example.Input)
 }
 
 // isUnprintedKind reports whether the finding says only that the program never prints a kind of line.
@@ -152,6 +164,9 @@ func (b builder) precedesAll(others []Finding) bool {
 func (b builder) unexplainedExample(hasNamed bool) *Example {
 	if example := b.trace(result.FaultUnexplained); example != nil {
 		return example
+	}
+	if b.Remaining != nil && b.Remaining.Counterexample != nil { // another fault has the same trace
+		return exampleOfTrace(b.Remaining.Counterexample)
 	}
 	if !hasNamed && b.Counterexample != nil {
 		return exampleOfTrace(b.Counterexample)

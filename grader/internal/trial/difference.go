@@ -40,7 +40,10 @@ func (r *Run) DifferenceAt(expected, printed int, field string) *result.Differen
 		what = format.nameOf(want[0]) + " is missing"
 		d.Title = "the program leaves out " + format.kindOf(want[0])
 		when = r.beforeOwnReply(expected, want)
-		want, got = want[:1], nil
+		want, got = want[:1], r.substitute(command, want, got)
+		for _, line := range got {
+			what += ", and " + format.nameOf(line) + " is printed in its place"
+		}
 	case result.DifferenceExtra:
 		what, command = "there is an extra line", r.commandOfExtra(expected, got[0])
 		d.Title = "the program prints " + format.kindOf(got[0]) + " where none is due"
@@ -67,6 +70,18 @@ func (r *Run) DifferenceAt(expected, printed int, field string) *result.Differen
 	slices.Reverse(d.Before)
 	d.After = r.rightLines(command, expected+len(want), printed+len(got), +1)
 	return d
+}
+
+// substitute returns the reply that the program has printed in place of the missing line want[0], if any. That is the
+// first printed line, if it has a time at which the missing one could be printed, and is due nowhere later.
+func (r *Run) substitute(command int, want, got []outputLine) []outputLine {
+	if len(got) == 0 || got[0].reply == nil || command < 0 || hasCounterpart(got, want) {
+		return nil
+	}
+	if time := got[0].time(); time < want[0].time() || time > r.Trace.Steps[command].Command.Time {
+		return nil
+	}
+	return got[:1]
 }
 
 // describeUnplaced describes an extra line that does not show which command printed it. It returns "" for other lines.

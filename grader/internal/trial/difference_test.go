@@ -166,3 +166,31 @@ func checkChangesOfLine(t *testing.T, c Case, i int) {
 	swapped[i], swapped[i+1] = swapped[i+1], line
 	check(swapped, result.Difference{Kind: "order", Expected: c.Expected[i : i+2], Actual: swapped[i : i+2]})
 }
+
+func TestALineInPlaceOfAMissingOneIsShown(t *testing.T) {
+	track, _ := tracks.Find("produce")
+	const input = "LAG_MAX 5\nMIN_ISR 1\nREPLICAS 5\nt=0 RESIGN\nt=10 PRODUCE 1 acks 0 records 4 timeout 9\nt=10 STATUS\n"
+	trace, err := track.Parse("trace", []byte(input))
+	if err != nil {
+		t.Fatal(err)
+	}
+	const (
+		refusal = "t=10 PRODUCE=1 ERROR=NOT_LEADER_OR_FOLLOWER OFFSET=-1"
+		status  = "t=10 LEO=0 HW=0 ISR=- WRITES=NOT_LEADER_OR_FOLLOWER"
+	)
+	for _, test := range []struct {
+		situation, want string
+		lines           []string
+	}{
+		{"another reply to the command", refusal, []string{refusal, status}},
+		{"the reply to the next command", "", []string{status}},
+		{"a reply of a later time", "", []string{"t=99" + refusal[4:], status}},
+		{"a reply of an earlier time", "", []string{"t=0" + refusal[4:], status}},
+		{"nothing", "", nil},
+	} {
+		got := differenceOf(NewCase(cases.Case{Trace: trace}), test.lines...)
+		if strings.Join(got.Expected, "") != "t=10 CLOSED=1" || strings.Join(got.Actual, "") != test.want {
+			t.Errorf("%s: got %+v, want the missing line CLOSED beside %q", test.situation, got, test.want)
+		}
+	}
+}

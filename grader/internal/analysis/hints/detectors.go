@@ -16,6 +16,8 @@ func detectors(folder string, tolerance trial.Tolerance) []detector {
 // processDetectors returns the detectors for how a program reads, prints and ends, whatever its replies are.
 func processDetectors(source source, tolerance trial.Tolerance) []detector {
 	return []detector{
+		{id: result.HintOutOfOrder, title: "output in another order", detect: source.printsOutOfOrder,
+			advise: source.orderAdvice, asPrinted: true, isWhole: true},
 		{id: DebugPrint, title: "a debug print on standard output", detect: debugPrint, asPrinted: true},
 		{id: "process-or-file-limit", title: "too many processes or files", detect: exceedsProcessOrFileLimit,
 			advice: "the exercise needs no other process, file or network"},
@@ -73,7 +75,7 @@ func silenceDetectors(source source) []detector {
 		{id: "main-not-called", title: "a function main that is never called", detect: source.neverCallsMain,
 			disproved: printsSomething, advice: "add a line with main() at the end of the file, without indentation"},
 		{id: NoOutput, title: "the program prints nothing", detect: source.printsNothing, disproved: printsSomething,
-			advise: firstReplyAdvice},
+			advise: source.silenceAdvice},
 	}
 }
 

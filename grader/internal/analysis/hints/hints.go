@@ -50,7 +50,7 @@ type detector struct {
 	mayBeOnlyFault bool // the hint says so if every line of every run is right
 	// asPrinted is set for a fault of output. The other detectors see the runs without such faults.
 	asPrinted   bool
-	isWhole     bool // it is the detector of [replyInsideReply], whose runs no other one sees as printed
+	isWhole     bool // it sees the runs of [replyInsideReply] as printed, which the others do not
 	quotesError bool // the hint repeats the program's error message
 }
 
@@ -79,7 +79,10 @@ func detect(runs []trial.Run, folder string, isWanted func(detector) bool) (foun
 			d.detect = unless(replyInsideReply, d.detect)
 		}
 		hint, applies := d.hint(read, printed)
-		isRepeated := slices.ContainsFunc(found, func(h result.Hint) bool { return d.asPrinted && h.Kind == d.id })
+		// The parts of replies that come out of order look like several other faults of output.
+		isRepeated := slices.ContainsFunc(found, func(h result.Hint) bool {
+			return d.asPrinted && (h.Kind == d.id || h.Kind == result.HintOutOfOrder)
+		})
 		if !applies || isRepeated {
 			continue
 		}

@@ -22,10 +22,37 @@ func (s source) printsNothing(r *trial.Run) (string, bool) {
 			return "", false
 		}
 	}
+	if place := s.comparisonOfIdentity(r); place != "" {
+		return "the program prints nothing, and compares a command word with == or != at " + place, true
+	}
 	if len(r.Expected) > 0 && s.hasFieldOf(r.Expected[0]) {
 		return "the program prints nothing", true
 	}
 	return "the program prints nothing yet", true
+}
+
+// comparisonOfIdentity returns the file and line at which a Java program compares a word with a command that has a
+// reply, and does not use equals. It returns "" if there is none.
+func (s source) comparisonOfIdentity(r *trial.Run) string {
+	if r.Trace == nil {
+		return ""
+	}
+	for _, verb := range r.Trace.Model.Grammar.Verbs {
+		word := `"` + regexp.QuoteMeta(r.Trace.Model.Word(verb.Name)) + `"`
+		compared := regexp.MustCompile(`(?m)^[^/*\n]*(?:[=!]=\s*` + word + `|` + word + `\s*[=!]=)`)
+		if place := s.find(compared, ".java"); verb.Speaks && place != "" {
+			return place
+		}
+	}
+	return ""
+}
+
+func (s source) silenceAdvice(r *trial.Run) string {
+	if s.comparisonOfIdentity(r) != "" {
+		return "In Java, == is true only for the same object, and not for another string with the same text. " +
+			"Use equals, there and for every other word"
+	}
+	return firstReplyAdvice(r)
 }
 
 // hasFieldOf reports whether the first named field of a reply is in a string, on a line that is not a comment.

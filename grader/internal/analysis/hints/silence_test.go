@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/cases/isr"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 	"isrgrade/runner"
@@ -57,5 +58,28 @@ func TestWhyAProgramIsSilent(t *testing.T) {
 				t.Errorf("got %q, want %q", got, test.want)
 			}
 		})
+	}
+}
+
+func TestASilentJavaProgramIsToldOfItsComparison(t *testing.T) {
+	silent := runOf(isr.Track().Model, "", "", 0)
+	silent.Verdict = result.WrongAnswer
+	for _, test := range []struct {
+		file, line string
+		isBlamed   bool
+	}{
+		{"A.java", `if (w[1] == "STATUS") {`, true},
+		{"A.java", `if ("STATUS" != op) continue;`, true},
+		{"A.java", `if (op.equals("STATUS")) {`, false},
+		{"A.java", `// if (op == "STATUS") {`, false},
+		{"A.java", `if (op == "APPEND") {`, false},
+		{"a.js", `if (op == "STATUS") {`, false},
+	} {
+		s := sourceOf(t, test.file, "class A {\n"+test.line)
+		problem, _ := s.printsNothing(&silent)
+		hasCause := strings.Contains(s.silenceAdvice(&silent), "equals")
+		if strings.HasSuffix(problem, " at A.java:2") != test.isBlamed || hasCause != test.isBlamed {
+			t.Errorf("%s: got %q; want its line and equals: %t", test.line, problem, test.isBlamed)
+		}
 	}
 }

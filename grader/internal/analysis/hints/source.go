@@ -49,15 +49,26 @@ func (s source) exitAdvice(*trial.Run) string {
 
 // contains reports whether a source with one of the extensions matches a pattern.
 func (s source) contains(pattern *regexp.Regexp, extensions ...string) bool {
-	found := false
+	return s.find(pattern, extensions...) != ""
+}
+
+// find is like [source.contains], but returns the file and line at which the first match begins, or "".
+func (s source) find(pattern *regexp.Regexp, extensions ...string) (place string) {
 	_ = fs.WalkDir(os.DirFS(s.folder), ".", func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() && osfile.IsDependencyFolder(entry.Name()) {
 			return fs.SkipDir
 		}
-		found = found || slices.Contains(extensions, path.Ext(name)) && pattern.MatchString(strings.Join(sourceline.ReadLines(s.folder, name), ""))
+		if !slices.Contains(extensions, path.Ext(name)) {
+			return nil
+		}
+		text := strings.Join(sourceline.ReadLines(s.folder, name), "")
+		if at := pattern.FindStringIndex(text); at != nil {
+			place = fmt.Sprintf("%s:%d", path.Base(name), 1+strings.Count(text[:at[0]], "\n"))
+			return fs.SkipAll
+		}
 		return nil
 	})
-	return found
+	return place
 }
 
 var voidMain = regexp.MustCompile(`(?m)^\s*void\s+main\s*\(`)
