@@ -58,7 +58,8 @@ type Model struct {
 func NewModel[C, S, R any](
 	grammar Grammar, newValidator func() Validator, machine Machine[C, S, R], catalogue []Mistake[R], modifiedRules ...string,
 ) *Model {
-	model := &Model{Grammar: grammar, NewValidator: newValidator, Unchanged: machine.Unchanged, modifiedRules: modifiedRules}
+	model := &Model{Grammar: grammar, NewValidator: newValidator, modifiedRules: modifiedRules}
+	model.Unchanged = machine.Unchanged
 	for _, mistake := range catalogue {
 		if mistake.Form != "" {
 			model.EffectOnly = append(model.EffectOnly, mistake.Metadata)

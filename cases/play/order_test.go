@@ -33,7 +33,8 @@ func TestRightLinesInTheWrongOrderAreCalledThat(t *testing.T) {
 		t.Errorf("the reasons are %q, want the rule of order first", judged.Because)
 	}
 	summary := quiz.Summarize(answers)
-	if summary.Right != 0 || summary.Reordered != 1 || len(summary.Review) != 1 || !strings.Contains(summary.Review[0], rule) {
+	hasOnlyRule := len(summary.Review) == 1 && strings.Contains(summary.Review[0], rule)
+	if summary.Right != 0 || summary.Reordered != 1 || !hasOnlyRule {
 		t.Errorf("the summary is %+v, want one wrong order and only its rule to review", summary)
 	}
 	answers[0].Text += "\n" + lines[0]

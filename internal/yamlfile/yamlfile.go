@@ -103,7 +103,8 @@ func (f File) explainError(err error, root reflect.Type) error {
 	case key == "":
 		return fmt.Errorf("%s:%d: %s is not a table of keys and values; %s", f.Name, line, describeValue(word), f.help)
 	default:
-		return fmt.Errorf("%s:%d: %s is %s; %s", f.Name, line, printable(key), describeValue(word), f.typeAdvice(root, key))
+		advice := f.typeAdvice(root, key)
+		return fmt.Errorf("%s:%d: %s is %s; %s", f.Name, line, printable(key), describeValue(word), advice)
 	}
 }
 

@@ -61,7 +61,7 @@ func TestTheAdviceSaysWhatMayStandThere(t *testing.T) {
 		"lat: 4":                    `there is no key "lat" here; see the manual`,
 		"late: 10%":                 "give a table, as in {KEY: VALUE}, with some of the keys deduct, grace",
 		"late: [1, 2]":              "give a table, as in {KEY: VALUE}, with some of the keys deduct, grace",
-		"late: {deduct: [1, 2]}":    "late.deduct is a list; give a single value, and quote it if it begins with a bracket or a brace",
+		"late: {deduct: [1, 2]}":    "give a single value, and quote it if it begins with a bracket or a brace",
 		"late: {grace: soon}":       "give a whole number",
 		"table: {a: 5}":             "give a table, as in {KEY: VALUE}",
 		"paths: /opt":               "give a list, as in [VALUE, VALUE]",

@@ -14,8 +14,8 @@ func unchanged() []reference.Unchanged {
 		{Field: "LOG", Leads: true, Why: "a leader keeps its whole log, also when it takes office"},
 		{Field: "LOG", Why: "the log of a follower changes only by its own FETCH, CRASH or RESTART"},
 
-		{Field: "HW", Leads: true, Why: "a leader keeps its own HW, and raises it only to the smallest LEO in the ISR, " +
-			"if all are known and the ISR has MIN_ISR members"},
+		{Field: "HW", Leads: true, Why: "a leader keeps its own HW, and raises it only to the smallest LEO " +
+			"in the ISR, if all are known and the ISR has MIN_ISR members"},
 		{Field: "HW", Verbs: "CRASH RESTART STOP START", IsOwn: true,
 			Why: "a broker keeps its HW, and lowers it only to the end of a shorter log"},
 		{Field: "HW", Verbs: "FETCH", IsOwn: true,
@@ -24,7 +24,7 @@ func unchanged() []reference.Unchanged {
 
 		{Field: "ISR", Verbs: "START", Why: "a broker rejoins by a FETCH, and not by starting"},
 		{Field: "ISR", Verbs: "RESTART", Why: "a RESTART removes a member only with ELR on, and adds none"},
-		{Field: "ISR", Verbs: "CRASH STOP", Why: "only the broker that goes down leaves, and with ELR off not the last one"},
+		{Field: "ISR", Verbs: "CRASH STOP", Why: "only a broker that goes down leaves; with ELR off, not the last"},
 		{Field: "ISR", Verbs: "FETCH", Why: "a fetch removes nobody, and adds its follower only if the logs do not " +
 			"diverge and the offset has reached both the HW and the epoch's start"},
 		{Field: "ISR", Verbs: "ELECT", Why: "only an unclean election that chooses a leader changes it"},
@@ -37,7 +37,7 @@ func unchanged() []reference.Unchanged {
 		{Field: "LEADER", Why: "a leader that is up is replaced only by ELECT preferred; without one, a broker leads " +
 			"only if an election may choose it"},
 		{Field: "EPOCH", Why: "it goes up only when the leader changes"},
-		{Field: "LOST", Why: "an acknowledged record is lost when a broker without it takes office, and then stays lost"},
+		{Field: "LOST", Why: "an acknowledged record is lost, for good, when a broker without it takes office"},
 		{Field: "STATE", Why: "a broker is down only from its own CRASH or STOP until its START"},
 	}
 }

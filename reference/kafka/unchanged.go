@@ -17,7 +17,7 @@ func unchanged() []reference.Unchanged {
 			Why: "CHECK proposes only to remove members that are not caught up, if nothing is pending or unanswered"},
 		{Field: "PENDING", Verbs: "ANSWER",
 			Why: "only OK, INELIGIBLE_REPLICA and OPERATION_NOT_ATTEMPTED end a pending change"},
-		{Field: "PENDING", Verbs: "LEADER", Why: "LEADER proposes nothing, and ends a change unless its version is older"},
+		{Field: "PENDING", Verbs: "LEADER", Why: "LEADER proposes nothing, and ends a change unless it is ignored"},
 		{Field: "PENDING", Why: "only FETCH and CHECK propose a change, and only ANSWER and LEADER end it"},
 
 		{Field: "VERSION", Verbs: "LEADER", Why: "LEADER sets exactly its own version, unless that is older"},
@@ -28,7 +28,7 @@ func unchanged() []reference.Unchanged {
 			"and then to the smallest LEO that counts"},
 		{Field: "HW", Verbs: "ANSWER",
 			Why: "only the ANSWER OK to a pending change raises it, to the smallest LEO that counts"},
-		{Field: "HW", Why: "it never falls, and rises only to the smallest LEO that counts; an unknown LEO holds it back"},
+		{Field: "HW", Why: "it never falls, and rises only to the smallest LEO that counts, if all are known"},
 
 		{Field: "LEO", Why: "only an APPEND that is not refused changes it"},
 	}

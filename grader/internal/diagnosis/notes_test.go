@@ -70,19 +70,24 @@ func TestTheLastNoteOnAWrongAnswerIsAboutItsRequest(t *testing.T) {
 func TestANoteSaysWhyTheWrongFieldStaysUnchanged(t *testing.T) {
 	const (
 		copied = "MIN_ISR 1\nREPLICAS 5 6\nELR off\nt=0 PRODUCE m1\nt=1 FETCH 6\n"
-		leads  = "LAG_MAX 5\nMIN_ISR 1\nBROKERS 5@1 6@1\nLOG 0 HW 0\nt=10 LEADER epoch 1 version 1 replicas 5,6 isr 5,6\n"
+		leads  = "LAG_MAX 5\nMIN_ISR 1\nBROKERS 5@1 6@1\nLOG 0 HW 0\n" +
+			"t=10 LEADER epoch 1 version 1 replicas 5,6 isr 5,6\n"
 	)
 	for _, test := range []struct {
 		track              cases.Track
 		input, right, typo string
 		want               string // "" wants no such note
 	}{
-		{failover.Track(), copied + "t=2 CRASH 6 lost 0", "DOWN HW=0 LOG=0:m1", "DOWN HW=0 LOG=-", "6's LOG stays 0:m1: with lost 0"},
-		{failover.Track(), copied + "t=2 CRASH 6 lost 0", "UP HW=1 LOG=0:m1", "UP HW=1 LOG=-", "5's LOG stays 0:m1: a leader"},
-		{failover.Track(), copied + "t=2 PRODUCE m2", "LOG=0:m1\n", "LOG=-\n", "6's LOG stays 0:m1: the log of a follower"},
+		{failover.Track(), copied + "t=2 CRASH 6 lost 0", "DOWN HW=0 LOG=0:m1", "DOWN HW=0 LOG=-",
+			"6's LOG stays 0:m1: with lost 0"},
+		{failover.Track(), copied + "t=2 CRASH 6 lost 0", "UP HW=1 LOG=0:m1", "UP HW=1 LOG=-",
+			"5's LOG stays 0:m1: a leader"},
+		{failover.Track(), copied + "t=2 PRODUCE m2", "LOG=0:m1\n", "LOG=-\n",
+			"6's LOG stays 0:m1: the log of a follower"},
 		{failover.Track(), copied + "t=2 CRASH 6 lost 1", "LOG=-", "LOG=0:m1", ""},
 		{failover.Track(), "MIN_ISR 1\nREPLICAS 5 6\nELR off", "ISR=5,6", "ISR=5", "ISR stays 5,6: every broker begins"},
-		{kafka.Track(), leads + "t=20 CHECK\nt=20 STATUS", "t=99 LEO=0 HW=0 ISR=5,6", "t=99 LEO=0 HW=0 ISR=5", "controller's ANSWER"},
+		{kafka.Track(), leads + "t=20 CHECK\nt=20 STATUS", "t=99 LEO=0 HW=0 ISR=5,6", "t=99 LEO=0 HW=0 ISR=5",
+			"controller's ANSWER"},
 		{kafka.Track(), leads + "t=20 CHECK\nt=20 ANSWER OK", "ISR=5 ", "ISR=5,6 ", ""},
 		{kafka.Track(), leads, "ISR=5,6", "ISR=5", ""},
 	} {

@@ -43,7 +43,8 @@ func withUnchangedNote(notes []result.Note, trace *cases.Trace, d result.Differe
 	added := []result.Note{{Step: last + 1, Text: text, IsReason: true}}
 	// The rule has no numbers, so add what the command does to its broker, unless another note is about that command.
 	all := notesUpTo(trace, last+1)
-	if n := len(all) - 1; n >= 0 && all[n].step == last+1 && all[n].Broker != "" && (at == 0 || notes[at-1].Step <= last) {
+	hasNote := at > 0 && notes[at-1].Step == last+1
+	if n := len(all) - 1; !hasNote && n >= 0 && all[n].step == last+1 && all[n].Broker != "" {
 		added = slices.Insert(added, 0, result.Note{Step: last + 1, Text: all[n].String(), IsReason: true})
 	}
 	return slices.Insert(notes, at, added...)
@@ -79,6 +80,7 @@ func situationOf(trace *cases.Trace, last int, wrong wrongValue, field string) (
 		simulator.Step(&commands[i], new(reference.Reply))
 	}
 	situation.Leads = simulator.View().Brokers[broker].Leads
-	situation.IsOwn = len(verb.Args) > 0 && verb.Args[0].Kind == reference.Broker && commands[last].Args[0] == int64(broker)
+	namesBroker := len(verb.Args) > 0 && verb.Args[0].Kind == reference.Broker
+	situation.IsOwn = namesBroker && commands[last].Args[0] == int64(broker)
 	return situation, fmt.Sprintf("broker %s's %s", wrong.owner, field)
 }

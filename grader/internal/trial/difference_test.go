@@ -169,7 +169,8 @@ func checkChangesOfLine(t *testing.T, c Case, i int) {
 
 func TestALineInPlaceOfAMissingOneIsShown(t *testing.T) {
 	track, _ := tracks.Find("produce")
-	const input = "LAG_MAX 5\nMIN_ISR 1\nREPLICAS 5\nt=0 RESIGN\nt=10 PRODUCE 1 acks 0 records 4 timeout 9\nt=10 STATUS\n"
+	const input = "LAG_MAX 5\nMIN_ISR 1\nREPLICAS 5\nt=0 RESIGN\n" +
+		"t=10 PRODUCE 1 acks 0 records 4 timeout 9\nt=10 STATUS\n"
 	trace, err := track.Parse("trace", []byte(input))
 	if err != nil {
 		t.Fatal(err)

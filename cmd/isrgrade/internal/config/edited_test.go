@@ -1,7 +1,6 @@
 package config
 
 import (
-	"slices"
 	"testing"
 	"time"
 )
@@ -19,7 +18,7 @@ func TestAnEditChangesOnlyItsKeys(t *testing.T) {
 	}{
 		{"a late rule is added", "jobs: 1", "late: {deduct: 10%}", timeout, false, "limits.cpu", "8s"},
 		{"the wall time follows", "jobs: 1", "late: {deduct: 10%}", timeout, false, "limits.wall", "1m20s"},
-		{"the file has the key", "limits: {cpu: 3s}", "{limits: {cpu: 3s}, jobs: 1}", timeout, false, "limits.cpu", "8s"},
+		{"a key stays", "limits: {cpu: 3s}", "{limits: {cpu: 3s}, jobs: 1}", timeout, false, "limits.cpu", "8s"},
 		{"the key is edited", "limits: {cpu: 3s}", "limits: {cpu: 4s}", timeout, false, "limits.cpu", "4s"},
 		{"the key is added", "jobs: 1", "limits: {cpu: 5s}", timeout, false, "limits.cpu", "5s"},
 		{"the key is deleted", "limits: {cpu: 3s}", "jobs: 1", timeout, false, "limits.cpu", "5s"},
@@ -41,9 +40,10 @@ func TestAnEditChangesOnlyItsKeys(t *testing.T) {
 			then := Resolve(Inputs{File: before, Flags: test.flags})
 			last := LastRun{Settings: &then, Title: then.Title, Roster: then.Roster, HasEditedFile: true}
 			for flag := range test.flags {
-				last.Flags = append(last.Flags, flag)
+				if flag != "title" && flag != "roster" { // A folder stores these apart from the flags.
+					last.Flags = append(last.Flags, flag)
+				}
 			}
-			last.Flags = slices.DeleteFunc(last.Flags, func(flag string) bool { return flag == "title" || flag == "roster" })
 			if !test.isOldFolder {
 				last.Written = before.WrittenValues()
 			}

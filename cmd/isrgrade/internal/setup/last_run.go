@@ -22,7 +22,7 @@ type storedSettings struct {
 	Config string `json:"config"` // in the format of grading.yaml
 	// Flags names the flags of this and earlier runs that still apply. It is nil if they are unknown.
 	Flags []string `json:"flags"`
-	// Written has the [config.Config.WrittenValues] of the settings file that was last read. It is nil if they are unknown.
+	// Written has the [config.Config.WrittenValues] of the file that was last read, or is nil if they are unknown.
 	Written map[string]string `json:"written,omitzero"`
 	// Release 1.3.0 stored the next two settings here, and not in Config. They are read only to open its output folders.
 	Locate    bool     `json:"locate,omitempty"`

@@ -27,7 +27,7 @@ func TestWholeRepliesOutOfOrderAreBlamedOnlyOnMixedStreams(t *testing.T) {
 		{"synchronized streams", `printf("a");`, second + first, false},
 		{"other text", unsynced + `printf("a");`, second + first + "done\n", false},
 		{"an empty line", unsynced + `printf("a");`, second + "\n" + first, false},
-		{"only the line ends by printf", unsynced + `printf("a");`, strings.ReplaceAll(first+second, "\n", "") + "\n\n", true},
+		{"line ends apart", unsynced + `printf("a");`, strings.ReplaceAll(first+second, "\n", "") + "\n\n", true},
 		{"two values are swapped", unsynced + `printf("a");`, "t=1 LEO=5 HW=0 ISR=0 WRITES=OK\n" + second, false},
 	} {
 		run := trial.Run{Case: trial.NewCase(cases.Case{Trace: trace})}

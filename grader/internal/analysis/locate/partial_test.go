@@ -20,7 +20,8 @@ func TestAnEditThatFixesOnlySomeFailuresOfOneMistakeGivesNoLine(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	suite, err := grader.NewSuite(&exercise, []grader.Part{{ID: "own", Weight: 1, Cases: []cases.Case{{Name: "a", Trace: trace}}}})
+	part := grader.Part{ID: "own", Weight: 1, Cases: []cases.Case{{Name: "a", Trace: trace}}}
+	suite, err := grader.NewSuite(&exercise, []grader.Part{part})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -112,9 +112,9 @@ function act(button, action) {
 }
 
 // keepButtonsInPlace runs an action that adds commands. In a narrow window, the state above the buttons changes its
-// height with each command, so the page scrolls by as much, unless the buttons are still below the window. Once the user
-// has scrolled past them, the list of mistakes stays in place instead. While the cluster runs, the state's card does
-// not shrink, or it would jump up and down.
+// height with each command, so the page scrolls by as much, unless the buttons are still below the window. Once the
+// user has scrolled past them, the list of mistakes stays in place instead. While the cluster runs, the state's card
+// does not shrink, or it would jump up and down.
 async function keepButtonsInPlace(action) {
   const isPast = byID("buttons").getBoundingClientRect().bottom < 0;
   const anchor = byID(isPast && byID("wrongs").getBoundingClientRect().top < innerHeight ? "wrongs" : "run");
