@@ -8,7 +8,7 @@ import (
 // An Unchanged says why some commands leave a field of the state as it is. The notes on a command mostly say what it
 // changes, and so they do not help a student whose program changes too much.
 type Unchanged struct {
-	Field string // the label of the field in the reply to STATUS
+	Field string // the label of the field in the printed state
 	Verbs string // the names of the commands, separated by spaces; "" stands for all
 	// These two apply to the field of one broker. IsOwn requires that the command names that broker, and Leads that the
 	// broker is the leader after the command.
