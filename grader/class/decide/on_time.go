@@ -1,14 +1,17 @@
 package decide
 
 import (
+	"fmt"
 	"slices"
 
 	"isrgrade/grader/class/record/late"
+	"isrgrade/grader/class/record/refusal"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/review/hold"
 	"isrgrade/grader/class/session"
 	"isrgrade/grader/class/store/manifest"
 	"isrgrade/grader/report"
+	"isrgrade/internal/suggest"
 )
 
 // "isrgrade decide --late 0" without an id takes the place of a source of lateness, for the work that has none. It is
@@ -23,6 +26,12 @@ type OnTime struct {
 // RecordOnTime notes in the output folder out that all present work of which no source speaks is on time.
 func RecordOnTime(out string, tracks report.Tracks) (effect OnTime, done session.Report, err error) {
 	done, err = session.Edit(out, tracks, func(s *session.Session, m manifest.Manifest) (manifest.Manifest, error) {
+		if unread := m.UnreadLateColumns; unread != nil {
+			return m, &refusal.Error{
+				What: fmt.Sprintf("the roster's column %q may say that some work is late, and is not read", unread[0]),
+				Want: "to see what you can do, run: isrgrade decide " + suggest.ShellWord(out),
+			}
+		}
 		class, err := s.Observed(m)
 		if err != nil {
 			return m, err

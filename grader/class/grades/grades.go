@@ -54,9 +54,8 @@ type Grades struct {
 // [attention.NeedsAttention] takes.
 func (b Grades) Index() attention.Index {
 	roster := cmp.Or(hold.ClassOf(b.Run, b.Store).Roster, b.Roster)
-	index := attention.Index{Roster: roster, OtherCases: b.OtherCases, Notices: b.Notices}
-	index.Summaries = summary.OfAll(b.Results)
-	return index
+	summaries := summary.OfAll(b.Results)
+	return attention.Index{Summaries: summaries, Roster: roster, OtherCases: b.OtherCases, Notices: b.Notices}
 }
 
 // Total returns the points of the assignment, as far as the output folder knows them.

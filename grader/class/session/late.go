@@ -34,13 +34,13 @@ func (u *Update) MatchLateness() {
 	for _, row := range s.Store.Rows {
 		rows[row.ID] = append(rows[row.ID], row)
 	}
-	all := map[string]late.Lateness{}
+	u.lateness = map[string]late.Lateness{}
 	for _, submission := range s.Submissions {
 		before, _ := previous.Find(submission.ID)
 		submission.Late = s.withOwnCells(submission, cells)
-		all[submission.ID] = u.latenessOf(submission, before, rows[submission.ID])
+		u.lateness[submission.ID] = u.latenessOf(submission, before, rows[submission.ID])
 	}
-	s.SetLateness(all)
+	s.SetLateness(u.lateness)
 }
 
 // withOwnCells returns the lateness of a submission with what the instructor's own roster says about its authors.

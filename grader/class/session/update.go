@@ -10,6 +10,7 @@ import (
 	"isrgrade/grader/class/platform/gradeplan"
 	"isrgrade/grader/class/platform/sheetroute"
 	"isrgrade/grader/class/record/decision"
+	"isrgrade/grader/class/record/late"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/store/journal"
 	"isrgrade/grader/class/store/manifest"
@@ -30,6 +31,8 @@ type Update struct {
 	olderRoster      string   // see [Report.OlderRoster]
 	hasSameWorksheet bool     // whether the roster is the worksheet of the last run
 	changes          []Change // submissions that were graded again
+	// lateness has the result of [Update.MatchLateness] by id, which earlier copies of a submission lack.
+	lateness map[string]late.Lateness
 }
 
 // Observe moves the stored "isrgrade decide" commands and grade sheet rows to the ids that their students have in this
@@ -69,6 +72,9 @@ func (u *Update) observeRoster() error {
 // Record adds a result to the journal. If it replaces an earlier one, record notes the change.
 func (u *Update) Record(submission collect.Submission, key journal.Key, r result.Result) error {
 	s := u.Session
+	if matched, found := u.lateness[submission.ID]; found {
+		submission.Late = matched
+	}
 	next := submission.Assess(r)
 	if before, found := s.Journal.ByID[submission.ID]; found {
 		oldKey, old, err := s.Journal.Read(before)

@@ -16,7 +16,7 @@ type Status struct {
 
 // Or returns s, with the lateness of an earlier status where that is all that is known, or is the same but exact.
 func (s Status) Or(earlier Status) Status {
-	isLessExact := s.Late.IsKnown && earlier.Late.IsExact() && !s.Late.Contradicts(earlier.Late)
+	isLessExact := s.Late.IsKnown && !s.Late.IsOfGroup && earlier.Late.IsExact() && !s.Late.Contradicts(earlier.Late)
 	if !s.Late.IsStated() || isLessExact {
 		s.Late = earlier.Late
 	}

@@ -117,12 +117,13 @@ func (c Concern) undoChoices(out string) (all []Choice) {
 // ownAcceptChoices says how to accept each entry that must not be accepted along with others. One command for all of a
 // student's submissions would choose none, and one for several students may cost one of them an earlier score.
 func (c Concern) ownAcceptChoices(out string) (all []Choice) {
+	needLateness := c.idsWhere(func(e AttentionEntry) bool { return e.NeedsLateness })
 	for _, e := range c.Entries {
 		text := "to give " + e.Score + ":"
 		if e.IsOneOfSeveral {
 			text = fmt.Sprintf("to count only %s, with a score of %s:", textfmt.Visible(e.ID), e.Score)
 		}
-		if e.IsOneOfSeveral && e.Score != "" || e.HasOwnChoices && !e.NeedsLateness {
+		if e.IsOneOfSeveral && e.Score != "" || e.HasOwnChoices && !slices.Contains(needLateness, e.ID) {
 			all = append(all, Choice{text, DecideCommand(out, "--accept", e.ID)})
 		}
 	}

@@ -91,12 +91,13 @@ func sayLateUnclear(r StudentRecord, _ hold.Reason) Question {
 	switch {
 	case s.Late.Source == late.EarlierCell:
 		problem = fmt.Sprintf("the roster said %q before these files arrived", s.Late.Words)
-		return r.askForLateness(problem, "correct that cell, and run batch")
+		return r.askForLateness(problem, "if that has changed, correct the cell, and run batch")
 	case !s.Late.IsStated():
 		problem = "nothing says how late this version is, but another one may be late"
 		return r.askForLateness(problem, "run batch with the submissions and the sheet of the same moment")
 	case !s.Late.IsKnown:
-		return r.askForLateness(fmt.Sprintf("%q does not say how late the work is", s.Late.Words), "")
+		problem = fmt.Sprintf("%q does not say how late the work is", s.Late.Words)
+		return r.askForLateness(problem, "a time needs a unit, as in 2d")
 	case s.Late.Words != "":
 		problem = fmt.Sprintf("%q cannot be read as a time", s.Late.Words)
 	case s.Late.IsOfGroup:
@@ -117,7 +118,8 @@ func (r StudentRecord) askForLateness(problem, advice string) Question {
 }
 
 // renameColumn is the advice for a column of the roster that is not read.
-const renameColumn = `to have it read, give it the heading "late", and run batch`
+const renameColumn = `to have it read, keep one such column, named "late" or, for bare numbers, "days late"; ` +
+	"if it is about something else, rename it; then run batch"
 
 func describeUnread(columns []string) string {
 	const maxNamed = 5
@@ -125,7 +127,8 @@ func describeUnread(columns []string) string {
 }
 
 func sayUnmentioned(r StudentRecord, _ hold.Reason) Question {
-	q := r.saying("nothing says whether this version is late", "give batch a --roster that says so")
+	const advice = "give batch a --roster that says so; a cell that is older than the files does not count"
+	q := r.saying("nothing says whether this version is late", advice)
 	q.Options = []Option{{
 		Text:  "if all work that nothing calls late is on time, to keep those scores:",
 		Flags: []string{"--late", "0"}, IsForClass: true,

@@ -22,6 +22,8 @@ func (r Record) unknownLateness() []Reason {
 		return nil
 	case r.sheetGivesOtherScore():
 		return []Reason{{Kind: LateInSheet}}
+	case r.mayBeOutdated():
+		return []Reason{{Kind: LateUnmentioned}}
 	case s.Late.IsKnown:
 		return reasonIf(s.ScoreIfLatest != nil, Reason{Kind: LateUnclear})
 	case s.Score == 0, r.isOnTimeInSheet():
@@ -30,6 +32,14 @@ func (r Record) unknownLateness() []Reason {
 		return []Reason{{Kind: LateUnmentioned}}
 	}
 	return []Reason{{Kind: LateUnclear}}
+}
+
+// mayBeOutdated reports whether the lateness is the instructor's own word from an earlier day, while the roster now has
+// a column that may say something else, and is not read.
+func (r Record) mayBeOutdated() bool {
+	s := r.Program()
+	isOwnWord := s.Late.Source == late.OwnRoster || s.Late.Source == late.WholeClass
+	return isOwnWord && r.Notices.UnreadLateColumns != nil && s.Measured() > 0
 }
 
 // IsUnmentioned reports whether no source speaks of the graded version, and none suggests that it may be late. Work
@@ -50,7 +60,7 @@ func (r Record) isOnTimeInSheet() bool {
 // lateness of a newer version says nothing about the graded one.
 func (r Record) sheetGivesOtherScore() bool {
 	graded, shown, rule := r.Program().Late, r.Status.Late, r.Notices.Terms.Rule
-	isNews := shown.IsKnown && (!graded.IsKnown || shown.Contradicts(graded))
+	isNews := shown.IsKnown && (!graded.IsKnown || shown.Contradicts(graded) || shown.IsOfGroup && !graded.IsOfGroup)
 	hasNewer := r.Rows.MostChanged(r.ID).Submission.IsNewerThan(graded.Changes)
 	costsTheSame := rule.CostsTheSame(shown.Min, graded.Min) && rule.CostsTheSame(shown.Max, graded.Min)
 	return isNews && !hasNewer && !costsTheSame

@@ -225,3 +225,15 @@ func TestAScoreThatAnEarlierReleaseHasWrittenIsHeldOnlyOnceAFactChanges(t *testi
 		}
 	}
 }
+
+func TestASheetHoldsAGroupOfWhichOneMemberNowHasAnExtension(t *testing.T) {
+	for _, graded := range []late.Lateness{late.By(late.Day + 7200), late.FromWorksheet("1 day 2 hours")} {
+		class := work{id: "red", members: []string{"ada", "ben"}, late: graded}.after(Class{})
+		for want, second := range map[int]late.Lateness{0: graded, 1: late.By(0)} {
+			reading := Reading{Late: map[string]late.Lateness{"red": graded.With(second)}}
+			if got := class.ConcludeWith(reading)["red"].Hold; len(got) != want {
+				t.Errorf("after %v and with %v, the hold is %v, want %d reasons", graded, second, kindsOf(got), want)
+			}
+		}
+	}
+}
