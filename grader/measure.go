@@ -65,5 +65,6 @@ func isFurther(after, before result.CaseResult) bool {
 	endsByItself := func(c result.CaseResult) bool {
 		return c.Verdict == result.WrongAnswer || c.Verdict == result.RunTimeError
 	}
-	return after.Verdict == result.Accepted || endsByItself(after) && (!endsByItself(before) || after.Line > before.Line)
+	getsFurther := endsByItself(after) && (!endsByItself(before) || after.Line > before.Line)
+	return after.Verdict == result.Accepted || getsFurther
 }

@@ -17,10 +17,14 @@ func TestAUsedSandboxKeepsNoLimitOfAnEarlierRun(t *testing.T) {
 		exceeds      string // a script that exceeds the tight limit
 		fits         string // if exceeds would also reach the loose limit, a shorter one
 	}{
-		"CPU":       {Limits{CPU: short, Wall: long}, Limits{CPU: long, Wall: long}, "while :; do :; done", count},
-		"Wall":      {Limits{Wall: short}, Limits{Wall: long}, "sleep 10", "sleep 0.3"},
-		"Lines":     {Limits{Lines: 1, Linger: short}, Limits{Lines: 2, Linger: short}, "echo; sleep 10", "echo; sleep 0.3"},
-		"Linger":    {Limits{Lines: 1, Linger: short}, Limits{Lines: 1, Linger: long}, "echo; sleep 10", "echo; sleep 0.3"},
+		"CPU":  {Limits{CPU: short, Wall: long}, Limits{CPU: long, Wall: long}, "while :; do :; done", count},
+		"Wall": {Limits{Wall: short}, Limits{Wall: long}, "sleep 10", "sleep 0.3"},
+		"Lines": {
+			Limits{Lines: 1, Linger: short}, Limits{Lines: 2, Linger: short}, "echo; sleep 10", "echo; sleep 0.3",
+		},
+		"Linger": {
+			Limits{Lines: 1, Linger: short}, Limits{Lines: 1, Linger: long}, "echo; sleep 10", "echo; sleep 0.3",
+		},
 		"Memory":    {Limits{Memory: 16 << 20}, Limits{Memory: 512 << 20}, grow, ""},
 		"Stdout":    {Limits{Stdout: 1000}, Limits{Stdout: 1 << 20}, "printf %100000s a", ""},
 		"Scratch":   {Limits{Scratch: 1 << 20}, Limits{Scratch: 8 << 20}, "printf %4000000s a >file", ""},

@@ -51,7 +51,12 @@ func TestWrongWritesBesideAWrongISRAreOnlyASymptom(t *testing.T) {
 		steps := judgeSteps(trace, []string{"t=600 LEO=0 HW=0 ISR=" + members + " WRITES=OK"})
 		at := slices.IndexFunc(steps, func(step gen.Step) bool { return step.Rule == "writable" && step.Broken != "" })
 		if at < 0 || steps[at].IsSymptom != isSymptom {
-			t.Errorf("with ISR=%s, the steps are %+v; want writable broken, as a symptom: %t", members, steps, isSymptom)
+			t.Errorf(
+				"with ISR=%s, the steps are %+v; want writable broken, as a symptom: %t",
+				members,
+				steps,
+				isSymptom,
+			)
 		}
 	}
 }

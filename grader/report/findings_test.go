@@ -62,7 +62,8 @@ func TestAMistakeThatIsNotShownIsOnlyCounted(t *testing.T) {
 	result.Mistakes[1].Shown, result.Mistakes[1].Counterexample = new(false), nil
 	text := textOf(t, result, report.TextOptions{Verbose: true})
 	wantParts(t, text, "1 known mistake that fits")
-	for _, written := range []string{text, htmlOf(t, result), strings.Join(mistakeIDsOf(summary.Of(assessed(result))), " ")} {
+	ids := strings.Join(mistakeIDsOf(summary.Of(assessed(result))), " ")
+	for _, written := range []string{text, htmlOf(t, result), ids} {
 		if strings.Contains(written, "hw-decreases") || !strings.Contains(written, "shrink-at-limit") {
 			t.Errorf("want only the mistake that is shown:\n%s", written)
 		}

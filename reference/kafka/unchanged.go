@@ -12,7 +12,8 @@ func unchanged() []reference.Unchanged {
 		{Field: "ISR", Why: "only LEADER and the controller's ANSWER OK change it"},
 
 		{Field: "PENDING", Verbs: "FETCH",
-			Why: "a fetch proposes only to add an outsider that may join, and only if nothing is pending or unanswered"},
+			Why: "a fetch proposes only to add an outsider that may join, " +
+				"and only if nothing is pending or unanswered"},
 		{Field: "PENDING", Verbs: "CHECK",
 			Why: "CHECK proposes only to remove members that are not caught up, if nothing is pending or unanswered"},
 		{Field: "PENDING", Verbs: "ANSWER",

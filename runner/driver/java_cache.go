@@ -140,7 +140,8 @@ func (j JDK) compileDriver(ctx context.Context, folder string, flags ...string) 
 	}
 	javac := filepath.Join(filepath.Dir(j.Java), "javac"+filepath.Ext(j.Java))
 	argv := []string{
-		javac, "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC", "-J-XX:-UsePerfData", "-proc:none", JavacInlineStrings,
+		javac, "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC", "-J-XX:-UsePerfData", "-proc:none",
+		JavacInlineStrings,
 	}
 	return j.run(ctx, folder, slices.Concat(argv, flags, []string{"-d", folder, driver, training}))
 }

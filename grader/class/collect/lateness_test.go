@@ -122,8 +122,10 @@ func TestARosterTellsOnlyTheLatenessOfTheVersionThatItNames(t *testing.T) {
 		"a renamed folder":    {gradescope, students.Student{Program: "7"}, "1 day 18 hours 53 mins 7 secs late"},
 		"the same commit":     {classroom, students.Student{Version: students.Version{Commit: "bbbbbbb123"}}, "late"},
 		"an older commit":     {classroom, students.Student{Version: students.Version{Commit: "aaaaaaa123"}}, ""},
-		"more than a mark":    {gradescope, students.Student{Late: late.Marked()}, "1 day 18 hours 53 mins 7 secs late"},
-		"an empty cell":       {"id,late\n7,\n", students.Student{Late: late.Marked()}, "late"},
+		"more than a mark": {
+			gradescope, students.Student{Late: late.Marked()}, "1 day 18 hours 53 mins 7 secs late",
+		},
+		"an empty cell": {"id,late\n7,\n", students.Student{Late: late.Marked()}, "late"},
 	} {
 		roster, err := ParseRoster("roster.csv", []byte(test.roster))
 		if err != nil {

@@ -38,7 +38,8 @@ func New(c *console.Console) *cli.Command {
 			"decision and keeps the others, but --points replaces a deduction. Without a flag, the command prints " +
 			"the student's history. Without an ID, it lists the open entries and all decisions. " +
 			"--accept without an ID accepts the resubmissions that batch or merge took for another assignment. " +
-			"--late 0 without an ID says that all present work is on time, unless a source says that it may be late.\n\n" +
+			"--late 0 without an ID says that all present work is on time, " +
+			"unless a source says that it may be late.\n\n" +
 			"Example: isrgrade decide graded ada --accept\n" +
 			"         isrgrade decide graded ada --deduct 10% --note \"no tests\"",
 		Flags: []cli.Flag{

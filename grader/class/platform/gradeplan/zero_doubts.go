@@ -34,7 +34,8 @@ const (
 
 func (p *planner) doubtZeros() []ZeroDoubt {
 	all := p.doubtEmptySections()
-	unconfirmed := lists.Filter(p.plan.Items, func(it Item) bool { return p.getsNewZero(it) && it.Status.Work != NoWork })
+	isUnconfirmed := func(it Item) bool { return p.getsNewZero(it) && it.Status.Work != NoWork }
+	unconfirmed := lists.Filter(p.plan.Items, isUnconfirmed)
 	if students.IsMostOfClass(len(unconfirmed), len(p.plan.Items)) {
 		all = append(all, newZeroDoubt(MostOfClass, "", unconfirmed))
 	}

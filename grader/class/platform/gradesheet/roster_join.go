@@ -195,7 +195,8 @@ func (r *Roster) fillNames(
 			people = append(people, students.Member{ID: person.ID, Name: fullName, Email: student.Email})
 		}
 	}
-	if !entry.Late.IsStated() || inRoster.IsLate() { // A download at most marks late work, and a sheet may say how late.
+	// A download at most marks late work, and a sheet may say how late.
+	if !entry.Late.IsStated() || inRoster.IsLate() {
 		entry.Late = inRoster
 	}
 	if group {

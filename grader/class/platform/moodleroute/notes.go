@@ -125,7 +125,8 @@ func (s *student) gradebookText() string {
 func (b *Book) explainRefusals(r *Result) {
 	for i := range r.Differences {
 		d := &r.Differences[i]
-		if slices.ContainsFunc(b.students, func(s *student) bool { return s.isRefused() && s.person.Keys[0] == d.Key }) {
+		isRefused := func(s *student) bool { return s.isRefused() && s.person.Keys[0] == d.Key }
+		if slices.ContainsFunc(b.students, isRefused) {
 			d.Why, d.Remedies = "Moodle refuses to show the student", gradeplan.Remedies{}
 		}
 	}

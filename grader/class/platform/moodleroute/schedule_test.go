@@ -221,7 +221,9 @@ func TestWhenAGroupGetsOneGrade(t *testing.T) {
 		{"only the second has a page", gets0, member{id: "ben", write: points(0)}, "none"},
 		{"only the first has one", member{id: "ben", write: points(0)}, gets0, "none"},
 	} {
-		if got := textOf(gradeplan.CommonGrade([]gradeplan.Item{itemOf(test.ada), itemOf(test.ben)})); got != test.want {
+		if got := textOf(
+			gradeplan.CommonGrade([]gradeplan.Item{itemOf(test.ada), itemOf(test.ben)}),
+		); got != test.want {
 			t.Errorf("%s: got %s, want %s", test.situation, got, test.want)
 		}
 	}

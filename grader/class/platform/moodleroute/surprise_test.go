@@ -45,7 +45,8 @@ func TestWhatAWriteOf80MayDo(t *testing.T) {
 	} {
 		before := record{attempts: []attempt{{withFile, ""}}}.student(t)
 		before.Status.Newest.Submission.TimeModified = time.Unix(2000, 0)
-		before.dates.Due = map[string]time.Time{"late": time.Unix(1000, 0), "in time": time.Unix(3000, 0)}[test.lateness]
+		dueDates := map[string]time.Time{"late": time.Unix(1000, 0), "in time": time.Unix(3000, 0)}
+		before.dates.Due = dueDates[test.lateness]
 		before.isDueKnown = test.lateness != "unknown"
 		w := Write{Grade: points(80), OpensAttempt: test.mayReopen}
 		got := bookOf(test.settings).unplanned(before, test.after.student(t), w, draft{})

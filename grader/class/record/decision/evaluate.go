@@ -111,7 +111,8 @@ func costChange(seen, now Facts, total result.Total) []string {
 	least, most := total.Of(now.Rule.Takes(now.Late.Min)), total.Of(now.Rule.Takes(now.Late.Latest()))
 	switch {
 	case least != most:
-		return []string{fmt.Sprintf("the late rule would now take from %s to %s points instead of %s", least, most, before)}
+		const text = "the late rule would now take from %s to %s points instead of %s"
+		return []string{fmt.Sprintf(text, least, most, before)}
 	case least != before:
 		return []string{fmt.Sprintf("the late rule would now take %s points instead of %s", least, before)}
 	}

@@ -32,7 +32,7 @@ func (s Status) agreesWith(seen Status) bool {
 // made, so that a later run can tell whether the decision is outdated.
 type Facts struct {
 	Files   string     `json:"files,omitempty"`     // the digest of the submission; "" without a submission
-	Score   string     `json:"score,omitempty"`     // the measured score of 100, or "judge_error"; "" without a submission
+	Score   string     `json:"score,omitempty"`     // measured, of 100; "judge_error"; or "" without a submission
 	Members string     `json:"members,omitempty"`   // the names of a group's members, if known
 	People  []string   `json:"people,omitempty"`    // their ids, in order
 	Rule    *late.Rule `json:"late_rule,omitempty"` // the result of [late.Rule.InPercent]; nil without a late rule

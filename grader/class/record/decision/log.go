@@ -22,8 +22,8 @@ type Record struct {
 	Adjustment Adjustment `json:"set,omitzero"`
 	// Facts is what the reports showed of the student when the instructor made the decision.
 	Facts Facts `json:"facts,omitzero"`
-	// ScoreSeen is what they showed when the points or the deduction were last set or accepted, and LateSeen is the same
-	// for the lateness. Each is nil if that is no different from Facts.
+	// ScoreSeen is what they showed when the points or the deduction were last set or accepted, and LateSeen is the
+	// same for the lateness. Each is nil if that is no different from Facts.
 	ScoreSeen *Facts `json:"score_facts,omitempty"`
 	LateSeen  *Facts `json:"late_facts,omitempty"`
 	// ClearsNote is set if the command removes the student's note. Adjustment cannot express that, because an empty

@@ -57,7 +57,9 @@ func (s *Store) ReadCell(row string, cell Cell) bool {
 
 // mergeObservations takes those of another output folder, where they are the better ones.
 func (s *Store) mergeObservations(other Store) {
-	s.Versions = merged(s.Versions, other.Versions, func(ours, theirs []Version) bool { return len(theirs) > len(ours) })
+	s.Versions = merged(s.Versions, other.Versions, func(ours, theirs []Version) bool {
+		return len(theirs) > len(ours)
+	})
 	s.Standings = merged(s.Standings, other.Standings, func(ours, theirs Standing) bool {
 		return theirs.Since.After(ours.Since)
 	})

@@ -29,7 +29,13 @@ func stalePartsOf(d Decision) (parts []Part) {
 
 func TestWhichPartsOfADecisionAreForOtherFacts(t *testing.T) {
 	onTime, hour, days, mark := late.By(0), late.By(late.Hour), late.By(2*late.Day), late.Marked()
-	deduct, set, excuse := Decision{Deduct: points("5")}, Decision{Points: points("50")}, Decision{Late: new(late.Duration)}
+	deduct, set, excuse := Decision{
+		Deduct: points("5"),
+	}, Decision{
+		Points: points("50"),
+	}, Decision{
+		Late: new(late.Duration),
+	}
 	both, twoDays, chosen := deduct, Decision{Late: &days.Min}, Decision{ChoosesProgram: true}
 	both.Late = excuse.Late
 	setAndExcused := Decision{Points: set.Points, Late: excuse.Late}
@@ -45,23 +51,31 @@ func TestWhichPartsOfADecisionAreForOtherFacts(t *testing.T) {
 		"a deduction, and nothing changes": {deduct, ruled("a", hour), ruled("a", hour), nil},
 		"new files":                        {deduct, ruled("a", onTime), ruled("b", onTime), score},
 		"a draft is submitted":             {deduct, Facts{Files: "a", Draft: true}, Facts{Files: "a"}, score},
-		"another member":                   {deduct, inGroup("Ada, Ben", "1", "2"), inGroup("Ada, Cy", "1", "3"), score},
-		"the identities are revealed":      {deduct, inGroup("P 1, P 2", "1", "2"), inGroup("Ada, Ben", "1", "2"), nil},
-		"another route has other ids":      {deduct, inGroup("Ada, Ben", "1", "2"), inGroup("Ada, Ben", "u1", "u2"), nil},
-		"the first roster names a group":   {deduct, inGroup(""), inGroup("Ada, Ben", "1", "2"), nil},
-		"the rule takes more":              {deduct, ruled("a", hour), ruled("a", days), score},
-		"it takes less":                    {deduct, ruled("a", days), ruled("a", hour), score},
-		"it takes the same":                {deduct, ruled("a", hour), ruled("a", late.By(2*late.Hour)), nil},
-		"it may take more":                 {deduct, ruled("a", onTime), ruled("a", mark), score},
-		"unknown work is on time":          {deduct, ruled("a", unknown), ruled("a", onTime), nil},
-		"a rule is added":                  {deduct, unruled("a", hour), ruled("a", hour), score},
-		"one is added for punctual work":   {deduct, unruled("a", onTime), ruled("a", onTime), nil},
-		"the rule is removed":              {deduct, ruled("a", hour), unruled("a", hour), score},
-		"later work without a rule":        {deduct, unruled("a", hour), unruled("a", days), score},
-		"a more exact route":               {deduct, unruled("a", late.FromWorksheet("1 day")), unruled("a", late.By(88800)), nil},
-		"an excuse makes up for the rule":  {both, unruled("a", hour), ruled("a", hour), lateness},
+		"another member": {
+			deduct, inGroup("Ada, Ben", "1", "2"), inGroup("Ada, Cy", "1", "3"), score,
+		},
+		"the identities are revealed": {deduct, inGroup("P 1, P 2", "1", "2"), inGroup("Ada, Ben", "1", "2"), nil},
+		"another route has other ids": {
+			deduct, inGroup("Ada, Ben", "1", "2"), inGroup("Ada, Ben", "u1", "u2"), nil,
+		},
+		"the first roster names a group": {deduct, inGroup(""), inGroup("Ada, Ben", "1", "2"), nil},
+		"the rule takes more":            {deduct, ruled("a", hour), ruled("a", days), score},
+		"it takes less":                  {deduct, ruled("a", days), ruled("a", hour), score},
+		"it takes the same":              {deduct, ruled("a", hour), ruled("a", late.By(2*late.Hour)), nil},
+		"it may take more":               {deduct, ruled("a", onTime), ruled("a", mark), score},
+		"unknown work is on time":        {deduct, ruled("a", unknown), ruled("a", onTime), nil},
+		"a rule is added":                {deduct, unruled("a", hour), ruled("a", hour), score},
+		"one is added for punctual work": {deduct, unruled("a", onTime), ruled("a", onTime), nil},
+		"the rule is removed":            {deduct, ruled("a", hour), unruled("a", hour), score},
+		"later work without a rule":      {deduct, unruled("a", hour), unruled("a", days), score},
+		"a more exact route": {
+			deduct, unruled("a", late.FromWorksheet("1 day")), unruled("a", late.By(88800)), nil,
+		},
+		"an excuse makes up for the rule": {both, unruled("a", hour), ruled("a", hour), lateness},
 
-		"points, and another score":  {set, ruled("a", hour), Facts{Files: "a", Late: hour, Rule: ruleOfTheManual()}, nil},
+		"points, and another score": {
+			set, ruled("a", hour), Facts{Files: "a", Late: hour, Rule: ruleOfTheManual()}, nil,
+		},
 		"points, and more lateness":  {set, ruled("a", hour), ruled("a", days), score},
 		"points for no work":         {set, Facts{}, Facts{}, nil},
 		"the work arrives":           {set, Facts{}, ruled("a", onTime), score},
@@ -79,14 +93,18 @@ func TestWhichPartsOfADecisionAreForOtherFacts(t *testing.T) {
 		"a mark becomes another time":     {twoDays, ruled("a", mark), ruled("a", onTime), lateness},
 		"a mark stays":                    {twoDays, ruled("a", mark), ruled("a", mark), nil},
 
-		"an acceptance, and new files":    {accept, ruled("a", onTime), ruled("b", days), nil},
-		"the rule takes more from those":  {accept, ruled("a", hour), ruled("a", days), acceptance},
-		"it is older than the rule":       {accept, unruled("a", hour), ruled("a", hour), acceptance},
-		"the rule takes less from those":  {accept, ruled("a", days), ruled("a", hour), nil},
-		"there is nothing to take":        {accept, ruled("a", hour), Facts{Files: "a", Score: "0", Late: days, Rule: ruleOfTheManual()}, nil},
+		"an acceptance, and new files":   {accept, ruled("a", onTime), ruled("b", days), nil},
+		"the rule takes more from those": {accept, ruled("a", hour), ruled("a", days), acceptance},
+		"it is older than the rule":      {accept, unruled("a", hour), ruled("a", hour), acceptance},
+		"the rule takes less from those": {accept, ruled("a", days), ruled("a", hour), nil},
+		"there is nothing to take": {
+			accept, ruled("a", hour), Facts{Files: "a", Score: "0", Late: days, Rule: ruleOfTheManual()}, nil,
+		},
 		"a chosen program, and new files": {chosen, ruled("a", onTime), ruled("b", onTime), []Part{ProgramPart}},
 		"a chosen program without any":    {chosen, ruled("a", onTime), Facts{}, nil},
-		"a choice that is not graded yet": {Decision{ChoosesProgram: true, Pending: true}, ruled("a", onTime), ruled("b", onTime), nil},
+		"a choice that is not graded yet": {
+			Decision{ChoosesProgram: true, Pending: true}, ruled("a", onTime), ruled("b", onTime), nil,
+		},
 	} {
 		d := test.decided
 		d.Seen = test.seen

@@ -37,9 +37,18 @@ var (
 
 func classWith(changes ...change) Index {
 	class := Index{
-		Summaries: []summary.Summary{{ID: "ada", Name: "Ada", Program: "ada.py", Verdict: result.WrongAnswer, Score: 80 * point, MaxScore: 100 * point}},
-		Roster:    &students.RosterGaps{},
-		Notices:   hold.Notices{Decisions: map[string]decision.Decision{}},
+		Summaries: []summary.Summary{
+			{
+				ID:       "ada",
+				Name:     "Ada",
+				Program:  "ada.py",
+				Verdict:  result.WrongAnswer,
+				Score:    80 * point,
+				MaxScore: 100 * point,
+			},
+		},
+		Roster:  &students.RosterGaps{},
+		Notices: hold.Notices{Decisions: map[string]decision.Decision{}},
 	}
 	for _, apply := range changes {
 		apply(&class, &class.Summaries[0])
@@ -126,24 +135,56 @@ func TestWhatIsListedAboutAProgram(t *testing.T) {
 		{"A failure of the grader is not a zero, and cannot be accepted.", given(graderFails), want("the grader failed | Ada (ada): no compiler | stays")},
 		{"Setting points ends a failure of the grader.", given(graderFails, pointsSet(85)), nil},
 		{"The starter is listed with its points.", given(starter), want("no work | has 80 points")},
-		{"A starter without points is not listed again as a zero.", given(crashes, starter), want("no work | has 0 points")},
-		{"A doubt about the file says how to grade the other one.",
-			given(doubt(result.DoubtChoice, "b.py has 90", "b.py")), want("which file counts | b.py has 90; to grade that one instead, decide with --program b.py")},
-		{"Each doubt has its own entry.",
-			given(doubt(result.DoubtUnused, "b.txt", ""), doubt(result.DoubtUnused, "c.txt", "")), want("which file counts | b.txt", "which file counts | c.txt")},
-		{"A program that seems to use another dialect is listed.",
-			given(func(_ *Index, ada *summary.Summary) { ada.OtherDialect = "course" }), want("another dialect | Ada (ada): course")},
-		{"A result from other cases is listed.", given(func(class *Index, _ *summary.Summary) { class.OtherCases = []string{"ada"} }), want("other cases | Ada")},
+		{
+			"A starter without points is not listed again as a zero.",
+			given(crashes, starter),
+			want("no work | has 0 points"),
+		},
+		{
+			"A doubt about the file says how to grade the other one.",
+			given(
+				doubt(result.DoubtChoice, "b.py has 90", "b.py"),
+			),
+			want("which file counts | b.py has 90; to grade that one instead, decide with --program b.py"),
+		},
+		{
+			"Each doubt has its own entry.",
+			given(
+				doubt(result.DoubtUnused, "b.txt", ""),
+				doubt(result.DoubtUnused, "c.txt", ""),
+			),
+			want("which file counts | b.txt", "which file counts | c.txt"),
+		},
+		{
+			"A program that seems to use another dialect is listed.",
+			given(
+				func(_ *Index, ada *summary.Summary) { ada.OtherDialect = "course" },
+			),
+			want("another dialect | Ada (ada): course"),
+		},
+		{
+			"A result from other cases is listed.",
+			given(func(class *Index, _ *summary.Summary) { class.OtherCases = []string{"ada"} }),
+			want("other cases | Ada"),
+		},
 		{
 			"A failure on an unscored trace is listed with its fault.",
-			given(func(_ *Index, ada *summary.Summary) { ada.FailsUnscored, ada.FirstFinding = true, "it rejoins early" }),
+			given(
+				func(_ *Index, ada *summary.Summary) { ada.FailsUnscored, ada.FirstFinding = true, "it rejoins early" },
+			),
 			want("a trace that gives none | Ada (ada): it rejoins early"),
 		},
 		{"A score that depends on chance is listed.", given(flaky), want("depends on chance | Ada")},
 		{"A student is listed once for each reason.", given(lateBy2Days, crashes),
 			want("under 30% | Ada", "late work | Ada (ada): 2 days late")},
-		{"Control characters in a name are made visible.",
-			given(crashes, func(_ *Index, ada *summary.Summary) { ada.Name = "A\x1b\nB" }), want("under 30% | A␛␊B (ada)")},
+		{
+			"Control characters in a name are made visible.",
+			given(
+				crashes,
+				func(_ *Index, ada *summary.Summary) { ada.Name = "A\x1b\nB" },
+			),
+			want("under 30% | A␛␊B (ada)"),
+		},
 	})
 }
 
@@ -162,15 +203,25 @@ func TestWhatIsListedAboutTheClass(t *testing.T) {
 	check(t, []rule{
 		{"A class needs no roster.", given(func(class *Index, _ *summary.Summary) { class.Roster = nil }), nil},
 		{"A draft is listed.", given(draft), want("drafts | Ada")},
-		{"A submission that the roster lacks is listed.", given(func(class *Index, _ *summary.Summary) { class.Roster.Unknown = personAda }), want("not in the roster | Ada")},
+		{
+			"A submission that the roster lacks is listed.",
+			given(func(class *Index, _ *summary.Summary) { class.Roster.Unknown = personAda }),
+			want("not in the roster | Ada"),
+		},
 		{"A student who is missing is listed.", given(benMissing), want("students without a submission | Ben (ben)")},
 		{"Typed text is not a submission, but is mentioned.", given(benTypedText), want("without a submission | Ben (ben): handed in text, no file")},
 		{"Different files in two sections are listed.", given(inSections), both},
 		{"They are listed once if the roster shows them too.", given(inSections, inRoster), both},
-		{"A submission without a result cannot be accepted.", given(ungraded), want("without a current result | Ben | stays")},
-		{"Problems of the whole class come first, and cannot be accepted.", given(crashes, func(class *Index, _ *summary.Summary) {
-			class.Notices.Settings, class.Notices.Warnings = []string{"no seed"}, []string{"no hidden cases"}
-		}), want("settings | no seed | stays", "cases | no hidden cases | stays", "under 30% | Ada")},
+		{
+			"A submission without a result cannot be accepted.",
+			given(ungraded),
+			want("without a current result | Ben | stays"),
+		},
+		{
+			"Problems of the whole class come first, and cannot be accepted.",
+			given(crashes, func(class *Index, _ *summary.Summary) {
+				class.Notices.Settings, class.Notices.Warnings = []string{"no seed"}, []string{"no hidden cases"}
+			}), want("settings | no seed | stays", "cases | no hidden cases | stays", "under 30% | Ada")},
 	})
 }
 

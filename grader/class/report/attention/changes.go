@@ -34,8 +34,8 @@ func sayStaleDecision(r StudentRecord, reason hold.Reason) Question {
 		case stale.Part == decision.LatePart && r.Notices.Terms.Rule != nil:
 			q.Options = append(q.Options, anyLateOption())
 		case isScore && r.Decision.Deduct != nil:
-			const text = "to remove the deduction"
-			q.Options = append(q.Options, r.option(text, decision.Adjustment{Deduct: new(result.Points)}, "--deduct", "0"))
+			none := decision.Adjustment{Deduct: new(result.Points)}
+			q.Options = append(q.Options, r.option("to remove the deduction", none, "--deduct", "0"))
 		case isScore && stale.Changes.Files && r.HasProgram():
 			// Points were set for the faults of the old program, so the instructor needs those of the new one.
 			q.Advice = wording.JoinWith("; ", q.Advice, newFaults(r.Program()))

@@ -28,7 +28,9 @@ func classOfAda(now late.Lateness, decided decision.Adjustment) Index {
 	ada := decided.Apply(assessment.Assessment{Result: right, ID: "ada", Late: now}, lateTerms())
 	class := Index{Summaries: []summary.Summary{summary.Of(ada)}}
 	class.Notices.Terms = lateTerms()
-	class.Notices.Shown = map[string]decision.Facts{"ada": {Files: "a", Score: "100", Late: now, Rule: lateTerms().Rule}}
+	class.Notices.Shown = map[string]decision.Facts{
+		"ada": {Files: "a", Score: "100", Late: now, Rule: lateTerms().Rule},
+	}
 	return class
 }
 
@@ -39,8 +41,10 @@ func TestWhatAHoldOfLateWorkSays(t *testing.T) {
 		earlier       []decision.Version
 		want          string // a part of the reason
 	}{
-		"a worksheet's 1 day":     {late: late.FromWorksheet("1 day"), want: "from 16 to 18"},
-		"Canvas's mark":           {late: late.Marked(), want: "from 0 to 20; a late policy in Canvas would deduct again"},
+		"a worksheet's 1 day": {late: late.FromWorksheet("1 day"), want: "from 16 to 18"},
+		"Canvas's mark": {
+			late: late.Marked(), want: "from 0 to 20; a late policy in Canvas would deduct again",
+		},
 		"a text":                  {late: late.FromCell("1w"), want: `"1w" does not say how late`},
 		"an unknown language":     {late: late.FromWorksheet("2 päivää"), want: `"2 päivää" cannot be read as a time`},
 		"a member has more time":  {late: onTime.With(late.By(late.Day)), want: "different due dates"},
@@ -61,7 +65,13 @@ func TestWhatAHoldOfLateWorkSays(t *testing.T) {
 		reading := hold.Reading{Late: map[string]late.Lateness{"ada": test.inSheet}}
 		got := Explain(class.ConcludeWith(reading)["ada"].Hold)
 		if !strings.Contains(got.Reason(), test.want) || got.Choices("out") == nil {
-			t.Errorf("%s: the hold is %q, with the choices %q; want %q", name, got.Reason(), got.Choices("out"), test.want)
+			t.Errorf(
+				"%s: the hold is %q, with the choices %q; want %q",
+				name,
+				got.Reason(),
+				got.Choices("out"),
+				test.want,
+			)
 		}
 	}
 }
@@ -92,12 +102,15 @@ func TestWhatAHoldOfLateWorkOffers(t *testing.T) {
 		decided   *decision.Adjustment
 		want      []string
 	}{
-		"no source":            {want: []string{"--late 0"}},
-		"a mark":               {now: mark, want: []string{"20 by --late 0", "--late TIME"}},
-		"an acceptance":        {seen: hour, now: hour, decided: accept, want: []string{"20 by --late 0", "18 by --accept"}},
+		"no source": {want: []string{"--late 0"}},
+		"a mark":    {now: mark, want: []string{"20 by --late 0", "--late TIME"}},
+		"an acceptance": {
+			seen: hour, now: hour, decided: accept, want: []string{"20 by --late 0", "18 by --accept"},
+		},
 		"one within the grace": {seen: late.By(60), now: late.By(60), decided: accept},
 		"a deduction": {
-			seen: hour, now: hour, decided: deduct, want: []string{"18 by --deduct 0", "15 by --accept", "18 by --undo"},
+			seen: hour, now: hour, decided: deduct,
+			want: []string{"18 by --deduct 0", "15 by --accept", "18 by --undo"},
 		},
 		"too late": {now: tooLate, want: []string{"20 by --late 0", "0 by --accept"}},
 		"too late, after punctual work": {
@@ -118,7 +131,9 @@ func TestWhatAHoldOfLateWorkOffers(t *testing.T) {
 		decided := *cmp.Or(test.decided, new(decision.Adjustment))
 		class := classOfAda(test.now, decided)
 		if test.earlier != nil {
-			class.Notices.Earlier = map[string][]decision.Version{"ada": {{Earned: result.Hundred, Late: *test.earlier}}}
+			class.Notices.Earlier = map[string][]decision.Version{
+				"ada": {{Earned: result.Hundred, Late: *test.earlier}},
+			}
 		}
 		if test.decided != nil {
 			class.Notices.Decisions = map[string]decision.Decision{"ada": {

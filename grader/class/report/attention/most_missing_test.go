@@ -19,7 +19,10 @@ func TestZerosAreNotOfferedForMostOfAClass(t *testing.T) {
 	}{{1, 2, true}, {1, 3, false}, {3, 3, true}, {3, 4, false}} {
 		class := Index{Roster: new(students.RosterGaps)}
 		for i := range test.graded {
-			class.Summaries = append(class.Summaries, summary.Summary{ID: "g" + strconv.Itoa(i), Score: 100, MaxScore: 100})
+			class.Summaries = append(
+				class.Summaries,
+				summary.Summary{ID: "g" + strconv.Itoa(i), Score: 100, MaxScore: 100},
+			)
 		}
 		for i := range test.missing {
 			class.Roster.Missing = append(class.Roster.Missing, students.Person{ID: "m" + strconv.Itoa(i)})

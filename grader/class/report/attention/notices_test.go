@@ -26,7 +26,8 @@ func TestAStepBackNamesCommitsOnlyIfOneIsKnownToBeOlder(t *testing.T) {
 			Newest:      map[string]manifest.Seen{"ada": {Version: test.newest}},
 			Rollbacks:   map[string]manifest.Rollback{"ada": {}},
 		}
-		if got := Holds(IndexOf(m, decision.Store{}, nil))["ada"]; len(got) != 1 || strings.Contains(got[0].Problem, "the commit") != test.want {
+		if got := Holds(IndexOf(m, decision.Store{}, nil))["ada"]; len(got) != 1 ||
+			strings.Contains(got[0].Problem, "the commit") != test.want {
 			t.Errorf("%s: got %+v", test.name, got)
 		}
 	}

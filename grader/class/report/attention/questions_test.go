@@ -20,8 +20,12 @@ func TestAQuestionGivesWayToAMoreSpecificOne(t *testing.T) {
 		replaces func(*summary.Summary)
 	}{
 		{"crashes, and a low score", askCrashes, func(s *summary.Summary) { s.Score = 1000 }},
-		{"a further trace, and edited cases", askUnscoredTrace, func(s *summary.Summary) { s.EditedCases = "fails them" }},
-		{"a gap, and the output penalty", askHiddenGap, func(s *summary.Summary) { s.ScoreIfFixed = new(result.Hundred) }},
+		{
+			"a further trace, and edited cases", askUnscoredTrace, func(s *summary.Summary) { s.EditedCases = "fails them" },
+		},
+		{
+			"a gap, and the output penalty", askHiddenGap, func(s *summary.Summary) { s.ScoreIfFixed = new(result.Hundred) },
+		},
 	} {
 		s := summary.Summary{
 			Program: "a.c", Score: 6000, MaxScore: 10000,
@@ -120,7 +124,12 @@ func TestWhichQuestionOffersADeductionOrAZero(t *testing.T) {
 		t.Error("a deduction is offered for work that is in time")
 	}
 	for withoutZero, want := range map[*students.Person]bool{nil: true, {Note: "has an extension"}: false} {
-		r := StudentRecord{ID: "ada", Missing: new(students.Person), WithoutZero: withoutZero, Notices: new(hold.Notices)}
+		r := StudentRecord{
+			ID:          "ada",
+			Missing:     new(students.Person),
+			WithoutZero: withoutZero,
+			Notices:     new(hold.Notices),
+		}
 		if got := Questions(r.Record); len(got) != 1 || got[0].CanZero != want {
 			t.Errorf("with %v: asks %+v", withoutZero, got)
 		}

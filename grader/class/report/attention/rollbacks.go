@@ -9,7 +9,8 @@ import (
 
 func sayRollback(r StudentRecord, _ hold.Reason) Question {
 	back, student := r.Rollback, r.Rollback.Submission
-	problem, advice := "the older files are graded, as in an old download", "if that is wrong, run batch on the newest download"
+	problem := "the older files are graded, as in an old download"
+	advice := "if that is wrong, run batch on the newest download"
 	if order, _ := student.Version.Compare(back.Newest); order < 0 && back.Newest.Commit != "" {
 		problem += fmt.Sprintf(" (the commit %.7s, after %.7s had been)", student.Version.Commit, back.Newest.Commit)
 	}

@@ -30,7 +30,13 @@ func TestWhichScoreIsAskedAboutAsZeroLowOrCostly(t *testing.T) {
 		{"points make up for it", 6000, "", "a typo", true, "", ""},
 		{"a deduction takes everything", 6000, "a deduction", "", false, decision.KeyZeroByDeduction, ""},
 	} {
-		s := summary.Summary{Program: "a.c", Score: test.measured, MaxScore: 10000, Cause: test.cause, PointsSet: test.isSet}
+		s := summary.Summary{
+			Program:   "a.c",
+			Score:     test.measured,
+			MaxScore:  10000,
+			Cause:     test.cause,
+			PointsSet: test.isSet,
+		}
 		s.CostlyFault.Cause = test.costly
 		keyOf := func(asked []Question) string { return append(asked, Question{})[0].key }
 		r := StudentRecord{Result: &s}

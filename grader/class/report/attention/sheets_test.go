@@ -34,7 +34,10 @@ func sheetEntry(kind decision.EntryKind, id string) change {
 func withoutRow(ids ...string) change {
 	return func(class *Index, ada *summary.Summary) {
 		for _, id := range ids {
-			class.Summaries = append(class.Summaries, summary.Summary{ID: id, Program: id + ".py", Score: 50 * point, MaxScore: 100 * point})
+			class.Summaries = append(
+				class.Summaries,
+				summary.Summary{ID: id, Program: id + ".py", Score: 50 * point, MaxScore: 100 * point},
+			)
 			sheetEntry(decision.KindNotInSheet, id)(class, ada)
 		}
 	}

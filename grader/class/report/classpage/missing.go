@@ -17,7 +17,8 @@ type missingView struct {
 
 func missingViews(index attention.Index) (views []missingView) {
 	for _, r := range index.Records() {
-		isMissing := r.Missing != nil || attention.GradeOnPlatform(*r) != nil && !slices.Contains(index.Notices.WithoutResult, r.ID)
+		isMissing := r.Missing != nil ||
+			attention.GradeOnPlatform(*r) != nil && !slices.Contains(index.Notices.WithoutResult, r.ID)
 		if r.Result == nil && isMissing {
 			name := students.Person{ID: r.ID, Name: r.Name}.Label()
 			if r.Hold() != nil {

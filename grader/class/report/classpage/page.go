@@ -358,7 +358,11 @@ func faultIDs(s summary.Summary) []tag {
 }
 
 func findDuplicates(class []summary.Summary) []copies.Group {
-	return copies.Find(class, func(s summary.Summary) string { return s.SHA256 }, func(s summary.Summary) string { return s.SourceSHA256 })
+	return copies.Find(
+		class,
+		func(s summary.Summary) string { return s.SHA256 },
+		func(s summary.Summary) string { return s.SourceSHA256 },
+	)
 }
 
 // CountCopies returns the number of submissions that the page lists as the same program as another.

@@ -53,7 +53,10 @@ func byVerdict(class []summary.Summary) []group {
 
 // byTopic groups the submissions by the topics of their faults, and for each topic by the faults themselves. A
 // submission can be in several groups, but counts once in each.
-func byTopic(class []summary.Summary, topicOf func(id, stage string) string) (topics []group, faults map[string]groupsByKey) {
+func byTopic(
+	class []summary.Summary,
+	topicOf func(id, stage string) string,
+) (topics []group, faults map[string]groupsByKey) {
 	groups, faults := groupsByKey{}, map[string]groupsByKey{}
 	for i, submission := range class {
 		for _, fault := range faultsOf(submission) {

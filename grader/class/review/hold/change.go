@@ -64,7 +64,9 @@ func (class Class) StandingsAfter(isHeld map[string]bool, now time.Time) map[str
 		if isHeld[r.ID] || r.DisplacedBy != "" || !r.HasProgram() || !r.Result.HasScore() {
 			continue
 		}
-		next := decision.Standing{ID: r.ID, Score: r.Result.Score, Total: r.Notices.Terms.Total, Facts: r.Facts, Since: now}
+		next := decision.Standing{
+			ID: r.ID, Score: r.Result.Score, Total: r.Notices.Terms.Total, Facts: r.Facts, Since: now,
+		}
 		for _, person := range r.Notices.peopleOf(r.ID) {
 			all[person] = next.After(all[person])
 		}
@@ -137,14 +139,16 @@ func delay(due, handedIn int64) late.Duration {
 func (r Record) zeroByRule() []Reason {
 	s, terms := r.Program(), r.Notices.Terms
 	step := s.Steps.OfRule()
-	takesAll := step.From > 0 && step.To == 0 || terms.Rule.InPercent(terms.Total).Takes(s.Lateness().Min) == result.Hundred
+	share := terms.Rule.InPercent(terms.Total).Takes(s.Lateness().Min)
+	takesAll := step.From > 0 && step.To == 0 || share == result.Hundred
 	if !takesAll || s.PointsSet || !s.HasScore() {
 		return nil
 	}
 	// The instructor who sets the lateness sees the score that this gives, but not those of the other versions.
 	hasPoints := step.From > 0 && !s.DecidedLate.IsKnown
 	_, hadPoints := r.EarlierWithPoints()
-	return reasonIf(hasPoints || hadPoints || r.HasUngradedAttempt(), Reason{Kind: ZeroByRule, Key: decision.KeyZeroByRule})
+	mayCostPoints := hasPoints || hadPoints || r.HasUngradedAttempt()
+	return reasonIf(mayCostPoints, Reason{Kind: ZeroByRule, Key: decision.KeyZeroByRule})
 }
 
 // EarlierWithPoints returns the newest earlier version that would get points, and reports whether there is one.

@@ -117,8 +117,8 @@ func ClassOf(m manifest.Manifest, store decision.Store) Class {
 	return Class{Roster: gapsOf(m, withoutResult), Notices: notices}
 }
 
-// gapsOf returns the roster's mismatches, except for the students who have no result in this folder, for example because
-// another shard grades them. The folder that has the result lists them.
+// gapsOf returns the roster's mismatches, except for the students who have no result in this folder, for example
+// because another shard grades them. The folder that has the result lists them.
 func gapsOf(m manifest.Manifest, withoutResult map[string]bool) *students.RosterGaps {
 	if m.Roster == nil {
 		return nil

@@ -21,7 +21,10 @@ func adasSubmissions(id string) decision.Entry {
 func classWithTwoOfAda() Class {
 	var class Class
 	for _, id := range []string{"ada", "ada-2", "ben"} {
-		class.Summaries = append(class.Summaries, summary.Summary{ID: id, Program: id + ".c", Score: 8000, MaxScore: 10000})
+		class.Summaries = append(
+			class.Summaries,
+			summary.Summary{ID: id, Program: id + ".c", Score: 8000, MaxScore: 10000},
+		)
 	}
 	class.Notices.Sheets.SheetEntries = []decision.Entry{adasSubmissions("ada"), adasSubmissions("ada-2")}
 	class.Notices.Decisions = map[string]decision.Decision{}

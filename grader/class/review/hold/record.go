@@ -43,7 +43,7 @@ type Record struct {
 	// still has besides this one.
 	Standings map[string]decision.Standing
 
-	Displaces   []string // the ids of all of the student's submissions, if the instructor has chosen this one among them
+	Displaces   []string // the ids of the student's submissions, if the instructor has chosen this one of them
 	DisplacedBy string   // the id of another submission of the student, if that counts instead
 
 	members int       // the number of a group's members, if known

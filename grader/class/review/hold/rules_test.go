@@ -97,12 +97,16 @@ func TestWhenLatenessHoldsAScore(t *testing.T) {
 		"the deduction takes all points": {late: hour, lost: 9500, want: ZeroByRule},
 		"too late, and nothing is lost":  {late: tooLate, lost: result.Hundred},
 		"an earlier version has points":  {late: tooLate, lost: result.Hundred, earlier: punctual, want: ZeroByRule},
-		"it was too late too":            {late: tooLate, lost: result.Hundred, earlier: []decision.Version{{Earned: 9000, Late: tooLate}}},
-		"an attempt was never graded":    {late: tooLate, lost: result.Hundred, attempt: 1, want: ZeroByRule},
-		"the zero is not the rule's":     {late: hour, lost: result.Hundred, earlier: punctual},
-		"the instructor says too late":   {decided: decision.Adjustment{Late: &tooLate.Min}},
-		"after a version with points":    {decided: decision.Adjustment{Late: &tooLate.Min}, earlier: punctual, want: ZeroByRule},
-		"points replace the rule":        {late: tooLate, decided: points, earlier: punctual},
+		"it was too late too": {
+			late: tooLate, lost: result.Hundred, earlier: []decision.Version{{Earned: 9000, Late: tooLate}},
+		},
+		"an attempt was never graded":  {late: tooLate, lost: result.Hundred, attempt: 1, want: ZeroByRule},
+		"the zero is not the rule's":   {late: hour, lost: result.Hundred, earlier: punctual},
+		"the instructor says too late": {decided: decision.Adjustment{Late: &tooLate.Min}},
+		"after a version with points": {
+			decided: decision.Adjustment{Late: &tooLate.Min}, earlier: punctual, want: ZeroByRule,
+		},
+		"points replace the rule": {late: tooLate, decided: points, earlier: punctual},
 	} {
 		class := test.after(Class{})
 		class.Notices.Earlier = map[string][]decision.Version{"ada": test.earlier}
@@ -123,19 +127,25 @@ func TestAScoreChangesUnaskedOnlyForAKnownReason(t *testing.T) {
 		last, now work
 		want      Cause
 	}{
-		"newer files":               {work{late: onTime}, work{files: "b", late: days, lost: 500}, allowed},
-		"grading again":             {work{late: hour}, work{late: hour, lost: 500}, allowed},
-		"a later due date":          {work{late: at(0, 30)}, work{late: at(20, 30)}, allowed},
-		"one in a worksheet":        {work{late: days}, work{late: hour}, allowed},
-		"the due date is removed":   {work{late: at(0, 30)}, work{late: late.Between(time.Time{}, atHour(30))}, allowed},
+		"newer files":        {work{late: onTime}, work{files: "b", late: days, lost: 500}, allowed},
+		"grading again":      {work{late: hour}, work{late: hour, lost: 500}, allowed},
+		"a later due date":   {work{late: at(0, 30)}, work{late: at(20, 30)}, allowed},
+		"one in a worksheet": {work{late: days}, work{late: hour}, allowed},
+		"the due date is removed": {
+			work{late: at(0, 30)}, work{late: late.Between(time.Time{}, atHour(30))}, allowed,
+		},
 		"a new rule":                {work{late: hour, noRule: true}, work{late: hour}, allowed},
 		"a new rule and a roster":   {work{noRule: true}, work{late: hour}, allowed},
 		"an edit of the own roster": {work{late: own("")}, work{late: own("2h")}, allowed},
-		"a decision":                {work{late: onTime}, work{late: days, decided: decision.Adjustment{Late: &hour.Min}}, allowed},
+		"a decision": {
+			work{late: onTime}, work{late: days, decided: decision.Adjustment{Late: &hour.Min}}, allowed,
+		},
 
-		"an earlier due date":           {work{late: at(40, 30)}, work{late: at(20, 30)}, EarlierDueDate},
-		"one that costs nothing":        {work{late: at(40, 30)}, work{late: at(35, 30), lost: 500}, allowed},
-		"a first due date":              {work{late: late.Between(time.Time{}, atHour(30))}, work{late: at(20, 30)}, EarlierDueDate},
+		"an earlier due date":    {work{late: at(40, 30)}, work{late: at(20, 30)}, EarlierDueDate},
+		"one that costs nothing": {work{late: at(40, 30)}, work{late: at(35, 30), lost: 500}, allowed},
+		"a first due date": {
+			work{late: late.Between(time.Time{}, atHour(30))}, work{late: at(20, 30)}, EarlierDueDate,
+		},
 		"an earlier one, and new files": {work{late: at(40, 10)}, work{files: "b", late: at(20, 30)}, EarlierDueDate},
 		"new files are late anyway":     {work{late: at(20, 10)}, work{files: "b", late: at(19, 30)}, allowed},
 		"an earlier one, and a rule":    {work{late: onTime, noRule: true}, work{late: hour}, LaterTime},
@@ -146,11 +156,17 @@ func TestAScoreChangesUnaskedOnlyForAKnownReason(t *testing.T) {
 		"the score is the same":         {work{late: onTime, lost: 1000}, work{late: hour}, allowed},
 
 		"the group hands in again": {red, work{id: "blue", files: "b", members: red.members, late: hour}, allowed},
-		"a member joins":           {red, work{id: "red", members: []string{"ada", "ben", "cy"}, late: onTime, lost: 500}, allowed},
-		"another group":            {red, work{id: "blue", files: "b", members: []string{"ben", "cy"}, late: hour}, OtherGroup},
-		"it has the same score":    {red, work{id: "blue", files: "b", members: []string{"ben", "cy"}, late: onTime}, allowed},
-		"a member goes on alone":   {red, work{files: "b", late: onTime, lost: 500}, OtherGroup},
-		"a student joins a group":  {work{late: hour}, red, OtherGroup},
+		"a member joins": {
+			red, work{id: "red", members: []string{"ada", "ben", "cy"}, late: onTime, lost: 500}, allowed,
+		},
+		"another group": {
+			red, work{id: "blue", files: "b", members: []string{"ben", "cy"}, late: hour}, OtherGroup,
+		},
+		"it has the same score": {
+			red, work{id: "blue", files: "b", members: []string{"ben", "cy"}, late: onTime}, allowed,
+		},
+		"a member goes on alone":  {red, work{files: "b", late: onTime, lost: 500}, OtherGroup},
+		"a student joins a group": {work{late: hour}, red, OtherGroup},
 	} {
 		class := test.now.after(test.last.after(Class{}))
 		for _, when := range []string{"at first", "in the next run"} {
