@@ -107,7 +107,8 @@ func TestAFaultOfOutputDoesNotEmptyTheStages(t *testing.T) {
 	limited, unlimited := withDebugPrint(new(result.Points(1000))), withDebugPrint(nil)
 	const cells = `</td><td class="h3" data-label="1-log">60</td><td class="h2" data-label="hidden">20</td>`
 	page := indexOf(t, limited, unlimited)
-	wantParts(t, page, "70 <span>10 lost to output</span>"+cells, ">0 <span>80 lost to output</span>"+cells)
+	wantParts(t, page, ">70 <span>late</span> <span>10 lost to output</span>"+cells,
+		">0 <span>late</span> <span>80 lost to output</span>"+cells)
 	if none := regexp.MustCompile(`<title>none: [^0]`); none.MatchString(page) {
 		t.Error("the chart counts a stage as empty")
 	}

@@ -104,7 +104,7 @@ func TestStudentPageDrawsTheFirstFailureWithoutACounterexample(t *testing.T) {
 func TestStudentPageHasWhatTheClassTableLeavesOut(t *testing.T) {
 	r := accepted()
 	r.Language, r.GradedFile = "Go", "src/leader.go"
-	r.Program = "2 days" // and so the lateness; see assessed
+	r.Program = "in hospital" // and so the roster's words about lateness, which no student sees; see assessed
 	r.Cases = []result.CaseResult{
 		{Name: "first", Verdict: result.Accepted, CPUMS: 30, PeakRSSKB: 2048},
 		{Name: "second", Verdict: result.Accepted, CPUMS: 12, PeakRSSKB: 1024},
@@ -115,7 +115,8 @@ func TestStudentPageHasWhatTheClassTableLeavesOut(t *testing.T) {
 	for show, used := range map[result.Show][2]string{result.ShowFull: all, result.ShowActual: all, result.ShowHint: public, result.ShowNone: public} {
 		text := htmlOf(t, result.Conceal(r, show))
 		for name, value := range map[string]string{
-			"Language": "Go", "Graded file": "src/leader.go", "Late": "2 days", "Total CPU time": used[0], "Peak memory": used[1],
+			"Language": "Go", "Graded file": "src/leader.go", "Late": "late",
+			"Total CPU time": used[0], "Peak memory": used[1],
 		} {
 			if !strings.Contains(text, "<dt>"+name+"</dt><dd><code>"+value+"</code>") {
 				t.Errorf("show %v: the page does not give %q as %q", show, name, value)

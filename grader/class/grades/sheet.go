@@ -27,7 +27,7 @@ func (b Grades) Class() gradeplan.ClassWork {
 		Results: b.Results, Ungraded: b.Ungraded, InOtherShards: b.InOtherShards(), NewWork: b.ungradedWork(),
 		NoProgram: slices.Concat(b.typedNow, b.HandedInNoProgram()), Gone: b.Gone, Missing: missing,
 		AbsentID: session.AbsentIDFunc(b.Run.Submissions, missing),
-		Observed: b.Index().Class,
+		Observed: b.Index().ClassFacts,
 		FindID: func(name string) (string, error) {
 			student, err := b.find(name)
 			return student.ID, err

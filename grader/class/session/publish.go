@@ -168,7 +168,7 @@ func digestOf(values ...any) string {
 }
 
 // Observed returns all that is known about the students of the run m.
-func (s *Session) Observed(m manifest.Manifest) (class hold.Class, err error) {
+func (s *Session) Observed(m manifest.Manifest) (class hold.ClassFacts, err error) {
 	class = hold.ClassOf(m, s.Store)
 	_, class.Summaries, err = s.currentFacts(m, s.Submissions)
 	return class, err

@@ -86,7 +86,8 @@ func TestANoteSaysWhyTheWrongFieldStaysUnchanged(t *testing.T) {
 			"6's LOG stays 0:m1: the log of a follower"},
 		{failover.Track(), copied + "t=2 CRASH 6 lost 1", "LOG=-", "LOG=0:m1", ""},
 		{
-			failover.Track(), "MIN_ISR 1\nREPLICAS 5 6\nELR off", "ISR=5,6", "ISR=5", "ISR stays 5,6: every broker begins",
+			failover.Track(), "MIN_ISR 1\nREPLICAS 5 6\nELR off", "ISR=5,6", "ISR=5",
+			"ISR stays 5,6: every broker begins",
 		},
 		{kafka.Track(), leads + "t=20 CHECK\nt=20 STATUS", "t=99 LEO=0 HW=0 ISR=5,6", "t=99 LEO=0 HW=0 ISR=5",
 			"controller's ANSWER"},

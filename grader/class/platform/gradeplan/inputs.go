@@ -29,7 +29,7 @@ type ClassWork struct {
 	// FindID returns the id of the submission that a name from the user refers to. It may be nil.
 	FindID func(name string) (string, error)
 	// Observed has the facts on which it depends whether a score is held.
-	Observed hold.Class
+	Observed hold.ClassFacts
 }
 
 // A History is what the output folder remembers of the platform's grades.

@@ -190,7 +190,7 @@ func (s situation) class(known uploaded.Rows) gradeplan.ClassWork {
 	if s.gone {
 		class.Gone = []students.Person{{ID: "5", Name: "Ann Ash"}}
 	}
-	index := hold.Class{Summaries: summary.OfAll(class.Results)}
+	index := hold.ClassFacts{Summaries: summary.OfAll(class.Results)}
 	index.Notices.Sheets.Rows = known
 	for _, student := range class.Ungraded {
 		index.Notices.WithoutResult = append(index.Notices.WithoutResult, student.ID)

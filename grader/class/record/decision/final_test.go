@@ -78,5 +78,3 @@ func TestWhichWorkBecomesAnEarlierVersion(t *testing.T) {
 		}
 	}
 }
-
-func isEmpty(text string) bool { return text == "" }

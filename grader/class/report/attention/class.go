@@ -10,10 +10,10 @@ import (
 
 // Index is the input for the list, and for the page of a class.
 type Index struct {
-	hold.Class // its summaries are in the order of the table
-	Title      string
-	Date       string // date of the grading; "" for none
-	Edition    int    // see [result.Identity.Edition]
+	hold.ClassFacts // its summaries are in the order of the table
+	Title           string
+	Date            string // date of the grading; "" for none
+	Edition         int    // see [result.Identity.Edition]
 	// Page returns the path of a student's page, relative to the page of the class, or "" if the student
 	// has none. If Page is nil, there are no links.
 	Page func(summary.Summary) string
@@ -25,7 +25,7 @@ type Index struct {
 // IndexOf returns the data from which the list "Needs your attention" is computed for a run. The caller must
 // add the summaries of the results.
 func IndexOf(m manifest.Manifest, store decision.Store, otherCases []string) Index {
-	index := Index{Class: hold.ClassOf(m, store), Title: m.Title, Date: m.Date, Edition: m.Edition}
+	index := Index{ClassFacts: hold.ClassOf(m, store), Title: m.Title, Date: m.Date, Edition: m.Edition}
 	index.OtherCases = otherCases
 	index.Notices.Settings = SettingsToCheck(m)
 	index.Notices.UnusedDecisions = unusedDecisions(m, store)

@@ -42,8 +42,15 @@ func (r StudentRecord) isOpenLateWork() bool {
 
 func askLate(r StudentRecord) []Question {
 	l := r.Status.Late
+	if l.Source == late.EarlierCell {
+		return r.adviseIf(r.isOpenLateWork(), decision.KeyLate, describeEarlierCell(l), "")
+	}
 	isFree := r.isOpenLateWork() && l.IsLate() && !l.HasPenalty
 	return r.adviseIf(isFree, decision.KeyLate, l.String(), r.canvasWarning())
+}
+
+func describeEarlierCell(l late.Lateness) string {
+	return fmt.Sprintf("the roster said %q before these files arrived", l.Words)
 }
 
 func askPenalized(r StudentRecord) []Question {
@@ -90,8 +97,7 @@ func sayLateUnclear(r StudentRecord, _ hold.Reason) Question {
 	problem := s.Late.Range()
 	switch {
 	case s.Late.Source == late.EarlierCell:
-		problem = fmt.Sprintf("the roster said %q before these files arrived", s.Late.Words)
-		return r.askForLateness(problem, "if that has changed, correct the cell, and run batch")
+		return r.askForLateness(describeEarlierCell(s.Late), "if that has changed, correct the cell, and run batch")
 	case !s.Late.IsStated():
 		problem = "nothing says how late this version is, but another one may be late"
 		return r.askForLateness(problem, "run batch with the submissions and the sheet of the same moment")

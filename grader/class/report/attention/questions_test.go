@@ -21,10 +21,12 @@ func TestAQuestionGivesWayToAMoreSpecificOne(t *testing.T) {
 	}{
 		{"crashes, and a low score", askCrashes, func(s *summary.Summary) { s.Score = 1000 }},
 		{
-			"a further trace, and edited cases", askUnscoredTrace, func(s *summary.Summary) { s.EditedCases = "fails them" },
+			"a further trace, and edited cases", askUnscoredTrace,
+			func(s *summary.Summary) { s.EditedCases = "fails them" },
 		},
 		{
-			"a gap, and the output penalty", askHiddenGap, func(s *summary.Summary) { s.ScoreIfFixed = new(result.Hundred) },
+			"a gap, and the output penalty", askHiddenGap,
+			func(s *summary.Summary) { s.ScoreIfFixed = new(result.Hundred) },
 		},
 	} {
 		s := summary.Summary{

@@ -57,7 +57,7 @@ func (n *Notices) peopleOf(id string) []string {
 }
 
 // StandingsAfter returns the next value of [decision.Store.Standings], given the ids of the held submissions.
-func (class Class) StandingsAfter(isHeld map[string]bool, now time.Time) map[string]decision.Standing {
+func (class ClassFacts) StandingsAfter(isHeld map[string]bool, now time.Time) map[string]decision.Standing {
 	all := map[string]decision.Standing{}
 	maps.Copy(all, class.Notices.Standings)
 	for _, r := range class.Records() {

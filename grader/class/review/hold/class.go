@@ -13,8 +13,8 @@ import (
 	"isrgrade/internal/lists"
 )
 
-// A Class holds all that is known about the students of a run.
-type Class struct {
+// ClassFacts holds all that is known about the students of a run.
+type ClassFacts struct {
 	Summaries []summary.Summary
 	// Roster holds the mismatches between the list of enrolled students and the submissions. It may be nil.
 	Roster *students.RosterGaps
@@ -67,7 +67,7 @@ type Rollback struct {
 }
 
 // ClassOf returns what an output folder has stored about a run. The caller must add the summaries of the results.
-func ClassOf(m manifest.Manifest, store decision.Store) Class {
+func ClassOf(m manifest.Manifest, store decision.Store) ClassFacts {
 	notices := Notices{
 		Warnings: m.Warnings, Rescored: m.Rescored,
 		Entries:           entriesWithoutEffect(m, store),
@@ -114,7 +114,7 @@ func ClassOf(m manifest.Manifest, store decision.Store) Class {
 			notices.Entries = append(notices.Entries, r.Entry(student.ID))
 		}
 	}
-	return Class{Roster: gapsOf(m, withoutResult), Notices: notices}
+	return ClassFacts{Roster: gapsOf(m, withoutResult), Notices: notices}
 }
 
 // gapsOf returns the roster's mismatches, except for the students who have no result in this folder, for example

@@ -28,7 +28,7 @@ type Reading struct {
 }
 
 // ConcludeWith returns the conclusion about each student, given a new reading of the platform.
-func (class Class) ConcludeWith(reading Reading) Conclusions {
+func (class ClassFacts) ConcludeWith(reading Reading) Conclusions {
 	isRead := map[string]bool{}
 	for _, row := range reading.Rows {
 		isRead[row.ID] = true

@@ -1,9 +1,9 @@
 // Package hold decides whose score may go out. A score that is held is not written to a platform, and fails "grades
 // verify". The package does no I/O, and its reasons are values, which package attention puts into words.
 //
-// Nothing about a hold is stored. [Class.Records] gathers what was observed of each student, and [Record.Hold] computes
-// the hold from that each time. A score is held if it is not clear which work counts, or whether its result is sound
-// (work.go), and by three rules:
+// Nothing about a hold is stored. [ClassFacts.Records] gathers what was observed of each student, and
+// [Record.Hold] computes the hold from that each time. A score is held if it is not clear which work counts, or whether
+// its result is sound (work.go), and by three rules:
 //
 //  1. Under a late rule, the lateness of the graded version must be known (lateness.go).
 //  2. A score changes unasked only for a known reason (change.go).
@@ -98,7 +98,7 @@ func (r Record) Hold() (hold Hold) {
 	}
 	closed := r.Outcome().Answered
 	for _, reason := range r.Doubts() {
-		// Which of several submissions counts depends on the decisions about all, so [Class.Records] has settled that.
+		// Which of several submissions counts depends on the decisions about all, so the record has that settled.
 		isAnswered := slices.Contains(closed, reason.Key) && reason.Kind != Several
 		if !isAnswered && !r.isExempt(reason) && !slices.ContainsFunc(hold, reason.repeats) {
 			hold = append(hold, reason)

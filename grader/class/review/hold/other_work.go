@@ -15,7 +15,7 @@ import (
 // submissions, and unmatched ones that name the student.
 
 // addOtherWork adds the entries about other work that are known without a sheet.
-func (s *recordSet) addOtherWork(class Class) {
+func (s *recordSet) addOtherWork(class ClassFacts) {
 	var entries []decision.Entry
 	for _, work := range class.Notices.Refused {
 		for _, id := range work.IDs {

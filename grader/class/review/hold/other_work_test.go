@@ -18,8 +18,8 @@ func adasSubmissions(id string) decision.Entry {
 	return decision.OneOfSeveral(id, []string{"ada", "ada-2"})
 }
 
-func classWithTwoOfAda() Class {
-	var class Class
+func classWithTwoOfAda() ClassFacts {
+	var class ClassFacts
 	for _, id := range []string{"ada", "ada-2", "ben"} {
 		class.Summaries = append(
 			class.Summaries,
@@ -31,35 +31,35 @@ func classWithTwoOfAda() Class {
 	return class
 }
 
-func acceptsAt(id string, hour int) func(*Class) {
-	return func(class *Class) {
+func acceptsAt(id string, hour int) func(*ClassFacts) {
+	return func(class *ClassFacts) {
 		seen := decision.Facts{SheetEntries: []string{adasSubmissions(id).Key()}}
 		class.Notices.Decisions[id] = decision.Decision{Seen: seen, ChosenAt: atHour(hour)}
 	}
 }
 
-func arrivesAt(id string, hour int) func(*Class) {
-	return func(class *Class) { class.Notices.Arrived = decision.Arrivals{id: atHour(hour)} }
+func arrivesAt(id string, hour int) func(*ClassFacts) {
+	return func(class *ClassFacts) { class.Notices.Arrived = decision.Arrivals{id: atHour(hour)} }
 }
 
 func atHour(hour int) time.Time { return time.Date(2027, time.January, 1, hour, 0, 0, 0, time.UTC) }
 
 func TestWhichOfAStudentsSubmissionsCounts(t *testing.T) {
-	type steps = []func(*Class)
-	setsPoints := func(class *Class) { class.Summaries[0].PointsSet = true }
-	hasNoFiles := func(class *Class) { class.Summaries[0].Program = "" }
-	wasMatched := func(class *Class) {
+	type steps = []func(*ClassFacts)
+	setsPoints := func(class *ClassFacts) { class.Summaries[0].PointsSet = true }
+	hasNoFiles := func(class *ClassFacts) { class.Summaries[0].Program = "" }
+	wasMatched := func(class *ClassFacts) {
 		class.Notices.Decisions["ada"] = decision.Decision{
 			Seen: decision.Facts{Entries: []string{string(decision.KindMatch)}},
 		}
 	}
-	isGone := func(class *Class) { class.Summaries = class.Summaries[1:] }
-	isUngraded := func(class *Class) { class.Notices.WithoutResult = []string{"ada"} }
-	acceptedInOldRelease := func(class *Class) {
+	isGone := func(class *ClassFacts) { class.Summaries = class.Summaries[1:] }
+	isUngraded := func(class *ClassFacts) { class.Notices.WithoutResult = []string{"ada"} }
+	acceptedInOldRelease := func(class *ClassFacts) {
 		seen := decision.Facts{Entries: []string{"several: ada, ada-2"}}
 		class.Notices.Decisions["ada"] = decision.Decision{Seen: seen, ChosenAt: atHour(2)}
 	}
-	isRescored := func(class *Class) {
+	isRescored := func(class *ClassFacts) {
 		decided := class.Notices.Decisions["ada-2"]
 		decided.Now.Score = "50"
 		class.Notices.Decisions["ada-2"] = decided
@@ -105,11 +105,11 @@ func TestWhichOfAStudentsSubmissionsCounts(t *testing.T) {
 }
 
 func TestAGroupsSubmissionStillCountsIfAMembersOwnIsChosen(t *testing.T) {
-	for name, group := range map[string]func(*Class){
-		"the download names the members": func(class *Class) {
+	for name, group := range map[string]func(*ClassFacts){
+		"the download names the members": func(class *ClassFacts) {
 			class.Notices.Members = map[string][]students.Member{"ada-2": make([]students.Member, 2)}
 		},
-		"a sheet has a row for each": func(class *Class) {
+		"a sheet has a row for each": func(class *ClassFacts) {
 			class.Notices.Sheets.Rows = uploaded.Rows{{ID: "ada-2"},
 				{ID: "ada-2"}}
 		},
@@ -247,7 +247,7 @@ func TestNobodyIsHeldForASubmissionThatHasLeftNoRecord(t *testing.T) {
 }
 
 func TestAGroupDoesNotTakeTheNameOfTheOnlyMemberInASheet(t *testing.T) {
-	class := Class{Summaries: []summary.Summary{{ID: "red", Name: "Team Red", Program: "red.c"}}}
+	class := ClassFacts{Summaries: []summary.Summary{{ID: "red", Name: "Team Red", Program: "red.c"}}}
 	class.Notices.Members = map[string][]students.Member{"red": make([]students.Member, 2)}
 	class.Notices.Sheets.Rows = uploaded.Rows{{ID: "red", Name: "Ada Ash"}}
 	if got := class.Records()[0].Name; got != "Team Red" {

@@ -87,7 +87,7 @@ func (s *recordSet) of(id, name string) *Record {
 }
 
 // recordsOfRun returns the records without decisions and sheets.
-func recordsOfRun(class Class) *recordSet {
+func recordsOfRun(class ClassFacts) *recordSet {
 	set := &recordSet{byID: map[string]*Record{}}
 	for _, s := range class.Summaries {
 		r := &Record{ID: s.ID, Name: s.Name, Result: &s, Status: decision.Status{Late: s.Late}}
@@ -142,8 +142,8 @@ func (s *recordSet) complete(notices *Notices) {
 	}
 }
 
-// RecordsOfRun is like [Class.Records], but leaves out the decisions and what sheets have shown.
-func (class Class) RecordsOfRun() []*Record { return recordsOfRun(class).all }
+// RecordsOfRun is like [ClassFacts.Records], but leaves out the decisions and what sheets have shown.
+func (class ClassFacts) RecordsOfRun() []*Record { return recordsOfRun(class).all }
 
 // findCopies marks each submission that is named like a second download of another, as "eve (1)" is beside "eve".
 func (s *recordSet) findCopies() {
@@ -163,7 +163,7 @@ func (s *recordSet) addEntries(entries []decision.Entry) {
 }
 
 // Records returns a record for everyone whom a result, the roster, a sheet or a decision names.
-func (class Class) Records() []*Record {
+func (class ClassFacts) Records() []*Record {
 	set, sheets := recordsOfRun(class), class.Notices.Sheets
 	for _, id := range slices.Sorted(maps.Keys(class.Notices.Decisions)) {
 		decided := class.Notices.Decisions[id]

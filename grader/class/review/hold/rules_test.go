@@ -29,7 +29,7 @@ type work struct {
 }
 
 // after returns the class that has the work, and remembers the scores of the last class.
-func (w work) after(last Class) Class {
+func (w work) after(last ClassFacts) ClassFacts {
 	terms := decision.Terms{Rule: ruleOfTheManual()}
 	if w.noRule {
 		terms.Rule = nil
@@ -37,7 +37,7 @@ func (w work) after(last Class) Class {
 	id := cmp.Or(w.id, "ada")
 	graded := assessment.Assessment{ID: id, Late: w.late, Program: "a.c", MaxScore: result.Hundred}
 	graded.Result.Score = result.Hundred - w.lost
-	class := Class{Summaries: []summary.Summary{summary.Of(w.decided.Apply(graded, terms))}}
+	class := ClassFacts{Summaries: []summary.Summary{summary.Of(w.decided.Apply(graded, terms))}}
 	class.Notices = Notices{Terms: terms, Members: map[string][]students.Member{}}
 	for _, member := range w.members {
 		class.Notices.Members[id] = append(class.Notices.Members[id], students.Member{ID: member})
@@ -108,7 +108,7 @@ func TestWhenLatenessHoldsAScore(t *testing.T) {
 		},
 		"points replace the rule": {late: tooLate, decided: points, earlier: punctual},
 	} {
-		class := test.after(Class{})
+		class := test.after(ClassFacts{})
 		class.Notices.Earlier = map[string][]decision.Version{"ada": test.earlier}
 		class.Notices.Versions = map[string]students.Version{"ada": {Attempt: test.attempt}}
 		got := kindsOf(class.ConcludeWith(Reading{Late: map[string]late.Lateness{"ada": test.inSheet}})["ada"].Hold)
@@ -168,7 +168,7 @@ func TestAScoreChangesUnaskedOnlyForAKnownReason(t *testing.T) {
 		"a member goes on alone":  {red, work{files: "b", late: onTime, lost: 500}, OtherGroup},
 		"a student joins a group": {work{late: hour}, red, OtherGroup},
 	} {
-		class := test.now.after(test.last.after(Class{}))
+		class := test.now.after(test.last.after(ClassFacts{}))
 		for _, when := range []string{"at first", "in the next run"} {
 			got := allowed
 			for _, reason := range class.Records()[0].Hold() {
@@ -185,7 +185,7 @@ func TestAScoreChangesUnaskedOnlyForAKnownReason(t *testing.T) {
 func TestAGroupsReturnToReplacedFilesIsHeld(t *testing.T) {
 	newer := work{id: "submission_23", files: "b", members: []string{"ada", "ben"}, late: late.By(0)}
 	older := work{id: "submission_13", members: newer.members, late: late.By(0), lost: 500}
-	class := older.after(newer.after(Class{}))
+	class := older.after(newer.after(ClassFacts{}))
 	class.Notices.Earlier = map[string][]decision.Version{older.id: {{Files: "a"}}}
 	if got := class.Records()[0].Hold(); len(got) != 1 || got[0].Change.Cause != OlderFiles {
 		t.Errorf("got %q", kindsOf(got))
@@ -193,7 +193,7 @@ func TestAGroupsReturnToReplacedFilesIsHeld(t *testing.T) {
 }
 
 func TestAScoreOfAnotherSubmissionThatIsStillThereIsNoEarlierOne(t *testing.T) {
-	group := work{id: "red", members: []string{"ada", "ben"}, late: late.By(0)}.after(Class{})
+	group := work{id: "red", members: []string{"ada", "ben"}, late: late.By(0)}.after(ClassFacts{})
 	class := work{late: late.By(late.Hour)}.after(group)
 	class.Notices.Members["red"] = group.Notices.Members["red"]
 	class.Notices.Shown["red"] = group.Notices.Shown["red"]
@@ -204,9 +204,9 @@ func TestAScoreOfAnotherSubmissionThatIsStillThereIsNoEarlierOne(t *testing.T) {
 
 func TestAGroupKeepsItsLastScoreWhenASheetNamesItsMembers(t *testing.T) {
 	// Moodle numbers groups and participants apart, so the group 3 is not its member 3.
-	last := work{id: "3", late: late.By(0)}.after(Class{})
+	last := work{id: "3", late: late.By(0)}.after(ClassFacts{})
 	class := work{id: "3", members: []string{"7", "8"}, late: late.By(late.Hour)}.after(last)
-	other := work{id: "4", members: []string{"3", "9"}, late: late.By(late.Hour)}.after(Class{})
+	other := work{id: "4", members: []string{"3", "9"}, late: late.By(late.Hour)}.after(ClassFacts{})
 	class.Summaries = append(class.Summaries, other.Summaries...)
 	class.Notices.Members["4"] = other.Notices.Members["4"]
 	class.Notices.Shown["4"] = other.Notices.Shown["4"]
@@ -230,8 +230,8 @@ func TestAScoreThatAnEarlierReleaseHasWrittenIsHeldOnlyOnceAFactChanges(t *testi
 		"there was no rule":     {last: work{noRule: true}, wasWritten: true, isHeld: true},
 		"the rule's zero":       {last: tooLate, now: tooLate, wasWritten: true},
 	} {
-		class := test.now.after(Class{})
-		facts := test.last.after(Class{}).Notices.Shown["ada"]
+		class := test.now.after(ClassFacts{})
+		facts := test.last.after(ClassFacts{}).Notices.Shown["ada"]
 		class.Notices.Standings["ada"] = decision.Standing{ID: "ada", Facts: facts, WasWritten: test.wasWritten}
 		for range 2 {
 			if got := class.Records()[0].Hold(); (got != nil) != test.isHeld {
@@ -244,7 +244,7 @@ func TestAScoreThatAnEarlierReleaseHasWrittenIsHeldOnlyOnceAFactChanges(t *testi
 
 func TestASheetHoldsAGroupOfWhichOneMemberNowHasAnExtension(t *testing.T) {
 	for _, graded := range []late.Lateness{late.By(late.Day + 7200), late.FromWorksheet("1 day 2 hours")} {
-		class := work{id: "red", members: []string{"ada", "ben"}, late: graded}.after(Class{})
+		class := work{id: "red", members: []string{"ada", "ben"}, late: graded}.after(ClassFacts{})
 		for want, second := range map[int]late.Lateness{0: graded, 1: late.By(0)} {
 			reading := Reading{Late: map[string]late.Lateness{"red": graded.With(second)}}
 			if got := class.ConcludeWith(reading)["red"].Hold; len(got) != want {

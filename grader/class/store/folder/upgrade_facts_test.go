@@ -33,7 +33,8 @@ func TestOnlyAnOldFinishedRunIsAskedForItsUngradedSubmissions(t *testing.T) {
 	}{
 		{"an old run", files{"state/run.json": `{"schema": "isrgrade-run/1", ` + ada}, 1},
 		{
-			"it was interrupted", files{"state/run.json": `{"schema": "isrgrade-run/1", ` + ada, "state/unfinished": ""}, 0,
+			"it was interrupted",
+			files{"state/run.json": `{"schema": "isrgrade-run/1", ` + ada, "state/unfinished": ""}, 0,
 		},
 		{"a later run", files{"state/run.json": `{"schema": "isrgrade-run/5", "values": {}, ` + ada}, 0},
 		{"no run", files{}, 0},
