@@ -54,7 +54,8 @@ func (m *historyModel) check(r *rapid.T, done session.Report) {
 			continue
 		}
 		last := m.last[id]
-		if now.status != last.status || now.files == "" {
+		isReplaced := last.files != "" && now.files != last.files // The sheet was about the earlier files.
+		if now.status != last.status || now.files == "" || isReplaced {
 			delete(m.lastSheet, id)
 		}
 		m.noteRun(id, now)

@@ -115,7 +115,7 @@ func TestStudentPageHasWhatTheClassTableLeavesOut(t *testing.T) {
 	for show, used := range map[result.Show][2]string{result.ShowFull: all, result.ShowActual: all, result.ShowHint: public, result.ShowNone: public} {
 		text := htmlOf(t, result.Conceal(r, show))
 		for name, value := range map[string]string{
-			"Language": "Go", "Graded file": "src/leader.go", "Late": "late",
+			"Language": "Go", "Graded file": "src/leader.go", "Late": "yes",
 			"Total CPU time": used[0], "Peak memory": used[1],
 		} {
 			if !strings.Contains(text, "<dt>"+name+"</dt><dd><code>"+value+"</code>") {
