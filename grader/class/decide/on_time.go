@@ -29,7 +29,7 @@ func RecordOnTime(out string, tracks report.Tracks) (effect OnTime, done session
 		if unread := m.UnreadLateColumns; unread != nil {
 			return m, &refusal.Error{
 				What: fmt.Sprintf("the roster's column %q may say that some work is late, and is not read", unread[0]),
-				Want: "to see what you can do, run: isrgrade decide " + suggest.ShellWord(out),
+				Want: "to see what you can do, run: " + suggest.Command("decide %s", out),
 			}
 		}
 		class, err := s.Observed(m)
