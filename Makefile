@@ -13,7 +13,7 @@ export GOGC ?= 400
 export GOFLAGS := $(filter-out -trimpath,$(shell go env GOFLAGS)) -trimpath
 
 .PHONY: help help-measure build install install-check dist dist-check demo playground generate golden screenshot clean
-.PHONY: test integration integration-tests integration-oracle integration-kotlin integration-dotnet integration-wine race fuzz mutation
+.PHONY: test integration integration-tests integration-oracle integration-kotlin integration-dotnet integration-wine race race-class fuzz mutation
 .PHONY: student-check image-check moodle consumers lint lint-python lint-support verify
 
 list-targets = grep -E '^[a-z-]+:.*\#\# ' $(1) | sed -E 's/:.*\#\# /\t/' | expand -t 16
@@ -108,9 +108,14 @@ image-check: # build deploy/Dockerfile with docker or podman, and grade each lan
 	.ci/image-check
 
 # Sampled tests, and further rounds of a property, repeat the same calls with other data, and so would only add time.
-race: # run the quick tests of the concurrent packages under the race detector
-	CGO_ENABLED=1 RAPID_CHECKS=5 $(GOTEST) -- -race -vet=off -timeout 1h -skip '^Test(Integration|Eval|Sampled)' \
-		./grader/class ./grader/class/batch ./runner ./grader ./grader/submission ./grader/internal/analysis/locate ./runner/driver/warm
+RACE = CGO_ENABLED=1 RAPID_CHECKS=5 $(GOTEST) -- -race -vet=off -timeout 1h -skip '^Test(Integration|Eval|Sampled)'
+race: race-class # run the quick tests of the concurrent packages under the race detector
+	$(RACE) ./grader/class/batch ./runner ./grader ./grader/submission ./grader/internal/analysis/locate ./runner/driver/warm
+
+# Only these files have several workers, or several requests to Moodle at once. They write the pages concurrently too.
+CONCURRENT := $(addprefix grader/class/,run_test.go key_test.go moodle_batch_test.go moodle_send_test.go moodle_surprise_test.go)
+race-class:
+	$(RACE) -run "^($$(sed -nE 's/^func (Test[A-Za-z0-9_]+).*/\1/p' $(CONCURRENT) | paste -sd '|' -))$$" ./grader/class
 
 # In this order, since each pool is chosen for what the one before leaves.
 STORED := shortest long rare walks

@@ -67,7 +67,9 @@ func readLastRun(out string, state *session.StoredState, in config.Inputs) (conf
 	// Drop the paths that do not exist here: another machine may have graded a shard and stored them.
 	settings.AllowRead = lists.Filter(settings.AllowRead, osfile.Exists)
 	settings = followAssignment(out, state, settings)
-	last.Settings, last.Flags, last.Written = &settings, LastFlags(state), lastStored(state).Written
+	last.Settings = &settings
+	last.Flags = LastFlags(state)
+	last.Written = lastStored(state).Written
 	if read := LastFile(state); in.File != nil && in.File.IsFound() {
 		isSame := osfile.SameFile(read.Path, in.File.File().Path)
 		last.HasReadFile = in.File.File().HasSettingsOf(read) && (isSame || read.IsGone)

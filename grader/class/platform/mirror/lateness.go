@@ -15,7 +15,7 @@ import (
 	"isrgrade/internal/textfmt"
 )
 
-// This file finds how late work is. The date of the class never stands in for one that Moodle hides, since an override
+// This file finds how late work is. The date of the class never replaces one that Moodle hides, since an override
 // can move it in either direction.
 
 // A Worksheet is a grading worksheet, which has the lateness of students whose due dates the web service hides.
@@ -58,7 +58,9 @@ func (r reading) lateness(s moodle.Participant, person Identity, last students.S
 	}
 	own.HandedIn = s.Work.TimeModified.Unix()
 	if limit := late.Between(s.Extension, s.Work.TimeModified).Max; !s.Extension.IsZero() && limit < own.Max {
-		own.Min, own.Max, own.Due = min(own.Min, limit), limit, 0
+		own.Min = min(own.Min, limit)
+		own.Max = limit
+		own.Due = 0
 	}
 	return own
 }
