@@ -154,6 +154,7 @@ func checkSorted(t *testing.T, texts []string, sign float64) {
 	t.Helper()
 	numbers := make([]float64, len(texts))
 	for i, text := range texts {
+		text, _, _ = strings.Cut(text, " ") // Remarks may follow the points.
 		number, err := strconv.ParseFloat(text, 64)
 		if err != nil {
 			t.Fatal(err)

@@ -307,7 +307,10 @@ func rowViews(class []summary.Summary, people []person, stages []summary.StageSc
 // stepsOf returns what the table shows below a score: how late the work counts, and the arithmetic. That starts from
 // the stages' cells, which have the points without the faults of output.
 func stepsOf(s summary.Summary) (texts []string) {
-	if s.Lateness().IsLate() {
+	switch {
+	case s.Lateness().IsLate() && len(s.Steps) == 0:
+		texts = append(texts, "late") // The time has cost nothing, and would need a second line.
+	case s.Lateness().IsLate():
 		texts = append(texts, s.Lateness().String())
 	}
 	if s.LostToOutput > 0 {
