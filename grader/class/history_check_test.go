@@ -30,6 +30,14 @@ func finalScore(decision decision.Adjustment, measured string) result.Points {
 	return score
 }
 
+// isListedOnceOutdated is false for an acceptance, which just lapses, and for a deduction that has been removed.
+func isListedOnceOutdated(decided decision.Adjustment) bool {
+	if decided.Deduct != nil && *decided.Deduct == 0 {
+		decided.Deduct = nil
+	}
+	return decided.ChangesGrade()
+}
+
 // check compares a finished run with the model.
 func (m *historyModel) check(r *rapid.T, done session.Report) {
 	list, all := done.Summary.Attention, map[string]visibleFacts{}
@@ -94,7 +102,7 @@ func (m *historyModel) checkStudent(r *rapid.T, list attention.Attention, id str
 	pending := now.files != "" && command.Program != m.graded[id]
 	undecided := !slices.ContainsFunc(command.seen, func(seen visibleFacts) bool { return seen.files == now.files }) &&
 		!pending
-	outdated := effect.ChangesGrade() && !command.isAbout(now) // An acceptance just lapses.
+	outdated := isListedOnceOutdated(effect) && !command.isAbout(now)
 	failed := now.score == string(result.JudgeError) && effect.Points == nil
 	measured, err := strconv.ParseFloat(now.score, 64)
 	isLow := err == nil && measured < 30
@@ -118,7 +126,7 @@ func (m *historyModel) checkSheet(r *rapid.T, list attention.Attention, statuses
 	for id, status := range statuses {
 		decision := m.commands[id]
 		wasSeen := slices.Contains(decision.statuses, status) || slices.ContainsFunc(decision.seen, func(seen visibleFacts) bool { return seen.status == status })
-		isNews := !wasSeen && (decision.ChangesGrade() || status.Late.IsLate() || status.Draft)
+		isNews := !wasSeen && (isListedOnceOutdated(decision.Adjustment) || status.Late.IsLate() || status.Draft)
 		if isNews && m.last[id].files != "" && !isListed(list, "", id) {
 			r.Fatalf("%s is not listed, though the sheet says %+v and the decision is %+v: %v", id, status, decision, list)
 		}
