@@ -1,6 +1,7 @@
 package mirror
 
 import (
+	"maps"
 	"slices"
 	"time"
 
@@ -21,6 +22,8 @@ type reading struct {
 	dates     map[int64]moodle.Dates // each student's own; it lacks those that could not be read
 	now       time.Time
 	worksheet Worksheet
+	// lastSaved is the [Index.WorksheetSaved] of the mirror that the reading replaces.
+	lastSaved map[string]int64
 }
 
 // A description is an index with the rest of a mirror's content.
@@ -33,6 +36,8 @@ type description struct {
 // describe returns what the mirror of a class must hold.
 func (r reading) describe(earlier Earlier) *description {
 	d := &description{Title: r.class.Name, Notes: r.class.Notes(), files: map[string][]moodle.File{}}
+	d.WorksheetSaved = map[string]int64{}
+	maps.Copy(d.WorksheetSaved, r.lastSaved)
 	people := earlier.People(r.class)
 	section := new(Section)
 	statuses := r.statuses()
@@ -135,6 +140,12 @@ func (d *description) addStatus(
 	var last students.Student
 	if at := students.Index(earlier.Submissions, submission.ID); at >= 0 {
 		last = earlier.Submissions[at]
+	}
+	// An older worksheet would bring back a due date that has changed since.
+	if saved := r.worksheet.Saved.Unix(); saved < r.lastSaved[person.User] {
+		r.worksheet = Worksheet{}
+	} else if r.worksheet.latenessOf(s, person).IsKnown {
+		d.WorksheetSaved[person.User] = saved
 	}
 	submission.Late = submission.Late.With(r.lateness(s, person, last))
 	submission.Late.HasPenalty = r.class.GradePenalty == moodle.Yes

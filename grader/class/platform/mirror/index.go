@@ -32,6 +32,8 @@ type Index struct {
 	Notes       []string            `json:"notes,omitempty"`
 	// Section is set if the teacher sees only some groups of the course.
 	Section *Section `json:"section,omitempty"`
+	// WorksheetSaved has, by [Identity.User], the Unix time of the newest worksheet that told a student's lateness.
+	WorksheetSaved map[string]int64 `json:"worksheet_saved,omitempty"`
 }
 
 // A Section is the part of a class that a teacher sees.

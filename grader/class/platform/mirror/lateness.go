@@ -80,7 +80,8 @@ func (d *description) dueNotes(causes map[int64]error) (notes []string) {
 		}
 	}
 	for cause, count := range counts {
-		const text = "the due date of %s cannot be read, so their new work may be late, and they get no zero: %s%s"
+		const text = "the due date of %s cannot be read, so their new work may be late, they get no new zero, " +
+			"and their earlier grades do not follow a change of that date: %s%s"
 		notes = append(notes, fmt.Sprintf(text, textfmt.Plural(count, "student", "students"), cause, remedies[cause]))
 	}
 	slices.Sort(notes)

@@ -61,3 +61,26 @@ func TestHowLateWorkIsIfMoodleHidesTheDueDate(t *testing.T) {
 		}
 	}
 }
+
+func TestAnOlderWorksheetDoesNotReplaceWhatANewerOneHasSaid(t *testing.T) {
+	present := work("submitted", 0, 1)
+	class := &moodle.ClassState{Students: []moodle.Participant{{UserID: 5, Number: 9, Work: present}}}
+	var last description
+	for i, step := range []struct {
+		saved      time.Duration
+		says, want string
+	}{
+		{2 * time.Hour, "1 day late", "1 day late"},
+		{time.Hour, "2 hours late", "1 day late"},
+		{3 * time.Hour, "2 hours late", "2 hours late"},
+	} {
+		row := gradesheet.StudentRow{Identifier: "Participant 9", Modified: "Tuesday, 29 December 2026, 11:00 PM"}
+		row.Status.Late = late.FromWorksheet(step.says)
+		sheet := Worksheet{[]gradesheet.StudentRow{row}, due.Add(step.saved)}
+		r := reading{class: class, worksheet: sheet, lastSaved: last.WorksheetSaved}
+		last = *r.describe(Earlier{Submissions: last.Submissions})
+		if got := last.Submissions[0].Late.String(); got != step.want {
+			t.Errorf("after worksheet %d, the work is %q, want %q", i+1, got, step.want)
+		}
+	}
+}

@@ -63,7 +63,11 @@ func (from Source) update(ctx context.Context, dir string, earlier Earlier, isLa
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return err
 	}
-	d, err := from.fetch(ctx, dir, reading{class, dates, time.Now(), from.Worksheet}, earlier, isLastReading)
+	r := reading{class: class, dates: dates, now: time.Now(), worksheet: from.Worksheet}
+	if last, err := Read(dir); err == nil { // The first reading has no index yet.
+		r.lastSaved = last.WorksheetSaved
+	}
+	d, err := from.fetch(ctx, dir, r, earlier, isLastReading)
 	if err != nil {
 		return err
 	}
