@@ -1,6 +1,7 @@
 package gen
 
 import (
+	"math"
 	"math/bits"
 	"slices"
 
@@ -37,9 +38,8 @@ const firstComparison = 64
 func (p *programs) run(config *reference.Config, commands []reference.Command) fingerprints {
 	all := make([]progress, len(p.simulators))
 	running := make([]*progress, len(all))
-	for program, simulator := range p.simulators {
-		simulator.Begin(config)
-		all[program] = progress{simulator: simulator, rest: commands, hash: fingerprint(len(commands))}
+	for program := range p.simulators {
+		all[program] = p.begin(program, config, commands)
 		running[program] = &all[program]
 	}
 	for lines := firstComparison; len(running) > 0; {
@@ -56,6 +56,18 @@ func (p *programs) run(config *reference.Config, commands []reference.Command) f
 		outputs[program] = all[program].hash
 	}
 	return outputs
+}
+
+// runOne runs one program to the end of a trace. The result can be compared only with others of runOne.
+func (p *programs) runOne(program int, config *reference.Config, commands []reference.Command) fingerprint {
+	r := p.begin(program, config, commands)
+	r.advance(math.MaxInt, &p.reply)
+	return r.hash
+}
+
+func (p *programs) begin(program int, config *reference.Config, commands []reference.Command) progress {
+	p.simulators[program].Begin(config)
+	return progress{simulator: p.simulators[program], rest: commands, hash: fingerprint(len(commands))}
 }
 
 // progress is the state of one program on a trace.

@@ -97,11 +97,15 @@ func TestFingerprintsAreEqualIfTheWholeOutputsAre(t *testing.T) {
 			lines[random.IntN(len(lines))] = random.Int64N(2)
 			outputs, p.simulators = append(outputs, lines), append(p.simulators, spread(random, lines, commands))
 		}
-		got := p.run(nil, make([]reference.Command, commands))
+		trace := make([]reference.Command, commands)
+		got := p.run(nil, trace)
 		for a := range outputs {
 			for b := range a {
 				if want := slices.Equal(outputs[a], outputs[b]); (got[a] == got[b]) != want {
 					t.Fatalf("%d commands: the fingerprints should be equal: %t", commands, want)
+				}
+				if (p.runOne(a, nil, trace) == p.runOne(b, nil, trace)) != (got[a] == got[b]) {
+					t.Fatalf("%d commands: two programs compare differently when they run alone", commands)
 				}
 			}
 		}

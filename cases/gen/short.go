@@ -116,8 +116,8 @@ func (c *completion) shortened(long candidate) *candidate {
 		if len(commands) == 0 || slices.ContainsFunc(commands, isRefused) {
 			return false
 		}
-		outputs := c.programs.run(&long.config, commands)
-		isMissed := func(program int) bool { return outputs[program] == outputs[correctProgram] }
+		right := c.programs.runOne(correctProgram, &long.config, commands)
+		isMissed := func(program int) bool { return c.programs.runOne(program, &long.config, commands) == right }
 		return !slices.ContainsFunc(exposed, isMissed) &&
 			c.hasReply(&candidate{config: long.config, commands: commands})
 	}
