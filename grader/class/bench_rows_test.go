@@ -54,7 +54,7 @@ func timesOfRows(b *testing.B, count int) map[string]time.Duration {
 			return err
 		}
 		c.plan.Submissions, c.plan.Folder = found.Submissions, found.Folder
-		c.plan.Students, c.plan.Roster = roster, roster.Join(found.Submissions)
+		c.plan.Roster, c.plan.Gaps = roster, roster.Join(found.Submissions)
 		_, err = batch.Run(b.Context(), c.plan)
 		return err
 	})

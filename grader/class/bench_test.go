@@ -89,10 +89,10 @@ func BenchmarkMissingStudents(b *testing.B) {
 			roster = fmt.Appendln(roster, request.IDs[i])
 		}
 		found, err := collect.Find(s.dir, nil)
-		if s.plan.Students, _ = collect.ParseRoster("roster.csv", roster); err != nil || s.plan.Students == nil {
+		if s.plan.Roster, _ = collect.ParseRoster("roster.csv", roster); err != nil || s.plan.Roster == nil {
 			b.Fatalf("no class or roster: %v", err)
 		}
-		s.plan.Roster = s.plan.Students.Join(found.Submissions)
+		s.plan.Gaps = s.plan.Roster.Join(found.Submissions)
 		s.run()
 		started := time.Now()
 		s.decide(request)

@@ -43,8 +43,8 @@ func (s *classroom) runWithRoster() session.Report {
 	session.LoadState(s.plan.Out).AssignIDs(found.Submissions)
 	s.plan.Submissions = found.Submissions
 	s.plan.Folder = found.Folder
-	s.plan.Students = roster
-	s.plan.Roster = roster.Join(found.Submissions)
+	s.plan.Roster = roster
+	s.plan.Gaps = roster.Join(found.Submissions)
 	done, err := batch.Run(s.t.Context(), s.plan)
 	if err != nil {
 		s.t.Fatal(err)

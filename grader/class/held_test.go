@@ -44,9 +44,9 @@ func (c heldClass) batch() {
 	plan.Submissions = found.Submissions
 	plan.Folder = found.Folder
 	if c.hasRoster {
-		plan.Students, err = collect.ParseRoster("roster.csv", []byte(heldSheet))
+		plan.Roster, err = collect.ParseRoster("roster.csv", []byte(heldSheet))
 		c.must(err)
-		plan.Roster = plan.Students.Join(found.Submissions)
+		plan.Gaps = plan.Roster.Join(found.Submissions)
 	}
 	_, err = batch.Run(c.t.Context(), plan)
 	c.must(err)

@@ -179,9 +179,9 @@ func (m *historyModel) plan(r *rapid.T, out string, config bool) batch.Plan {
 	plan.Out = out
 	plan.Submissions = found.Submissions
 	plan.Folder = found.Folder
-	plan.Students = m.worksheet(r)
+	plan.Roster = m.worksheet(r)
 	plan.SettingsKept = !config
-	plan.Roster = plan.Students.Join(plan.Submissions)
+	plan.Gaps = plan.Roster.Join(plan.Submissions)
 	if !config {
 		err = json.Unmarshal(state.Settings(), &suite)
 	}

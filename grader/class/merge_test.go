@@ -35,7 +35,7 @@ func gradeInShards(t *testing.T, s *classroom, count int) []string {
 func TestSampledMergedShardsGiveTheReportsOfOneRun(t *testing.T) {
 	t.Parallel()
 	s := newClassroom(t, sampleClass())
-	s.plan.Roster = &students.RosterGaps{Missing: []students.Person{{ID: "9", Name: "Kurt"}}}
+	s.plan.Gaps = &students.RosterGaps{Missing: []students.Person{{ID: "9", Name: "Kurt"}}}
 	single := s.run()
 	want := s.reports()
 	for _, count := range []int{2, 1, 5}[:min(3, tier.Rounds(t, 1, 3))] {
@@ -102,7 +102,7 @@ func TestIntegrationInconsistentShardsAreNotMerged(t *testing.T) {
 			return append(folders[:2:2], gradeInShards(t, s, 3)[2])
 		}, "submissions"},
 		{"one was joined with another roster", func(t *testing.T, s *classroom, folders []string) []string {
-			s.plan.Roster = &students.RosterGaps{Missing: []students.Person{{ID: "9", Name: "Kurt"}}}
+			s.plan.Gaps = &students.RosterGaps{Missing: []students.Person{{ID: "9", Name: "Kurt"}}}
 			return append(folders[:2:2], gradeInShards(t, s, 3)[2])
 		}, "rosters"},
 		{"one did not finish", func(t *testing.T, _ *classroom, folders []string) []string {

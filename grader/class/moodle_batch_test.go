@@ -51,7 +51,7 @@ func (c mirroredClass) tryBatch() (session.Report, error) {
 	}
 	found, err := collect.Find(collect.MirrorOf(c.plan.Out), nil)
 	if err == nil {
-		c.plan.Students, c.plan.Roster, err = found.MirrorRoster()
+		c.plan.Roster, c.plan.Gaps, err = found.MirrorRoster()
 	}
 	if err != nil {
 		c.t.Fatal(err)

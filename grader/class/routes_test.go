@@ -50,7 +50,7 @@ func (c routedClass) gradeDownload() error {
 	found, remove, err := collect.FindInArchive(file)
 	c.check(err)
 	defer remove()
-	c.plan.Students, c.plan.Roster = roster, roster.Join(found.Submissions)
+	c.plan.Roster, c.plan.Gaps = roster, roster.Join(found.Submissions)
 	c.plan.Submissions, c.plan.Folder = found.Submissions, found.Folder
 	_, err = batch.Run(c.t.Context(), c.plan)
 	return err

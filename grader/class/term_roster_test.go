@@ -75,9 +75,9 @@ func (m *rosterTerm) batchWith(roster string) {
 	plan.Submissions = found.Submissions
 	plan.Folder = found.Folder
 	if roster != "" {
-		plan.Students, err = collect.ParseRoster("class.csv", []byte(roster))
+		plan.Roster, err = collect.ParseRoster("class.csv", []byte(roster))
 		m.must(err)
-		plan.Roster = plan.Students.Join(found.Submissions)
+		plan.Gaps = plan.Roster.Join(found.Submissions)
 	}
 	_, err = batch.Run(m.Context(), plan)
 	m.must(err)

@@ -121,8 +121,8 @@ func (m *termModel) batch(sheet, files snapshot, overLast bool) {
 	plan := m.class.plan
 	plan.Submissions = found.Submissions
 	plan.Folder = found.Folder
-	plan.Students = roster
-	plan.Roster = roster.Join(found.Submissions)
+	plan.Roster = roster
+	plan.Gaps = roster.Join(found.Submissions)
 	_, err = batch.Run(m.Context(), plan)
 	// Everybody has handed in again, and the instructor says so.
 	if errors.As(err, new(*session.OtherAssignmentError)) {

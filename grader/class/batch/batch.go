@@ -46,7 +46,7 @@ func (p Plan) selectedIDs() ([]string, error) {
 		return nil, nil
 	}
 	state, _ := session.ReadState(p.Out) // if this fails, the run reports the error when it opens the folder
-	run := manifest.Manifest{Submissions: collect.ToStored(p.Submissions), Roster: p.Roster}
+	run := manifest.Manifest{Submissions: collect.ToStored(p.Submissions), Roster: p.Gaps}
 	return students.SplitNames(p.Only, func(name string) (string, error) {
 		found, err := session.FindStudents([]string{name}, run, state.Store, p.Scope)
 		if err != nil {
@@ -91,7 +91,7 @@ func (b *batch) store() error {
 	if err := s.Writer.WriteCases(b.plan.Cases); err != nil {
 		return err
 	}
-	if err := s.Writer.WriteRoster(s.Scope.Students.Stored()); err != nil {
+	if err := s.Writer.WriteRoster(s.Scope.Roster.Stored()); err != nil {
 		return err
 	}
 	// The facts refer to the last run, so store them before its manifest is replaced.
@@ -133,7 +133,7 @@ func (b *batch) manifest() manifest.Manifest {
 		Shard:        s.Scope.Shard,
 		Submissions:  collect.ToStored(s.Class),
 		Contents:     b.contents,
-		Roster:       s.Scope.Roster,
+		Roster:       s.Scope.Gaps,
 		Gone:         b.update.Gone,
 		Rollbacks:    b.rollbacks,
 		Newest:       manifest.JoinNewest(s.Previous.Newest, b.seen),
@@ -154,7 +154,7 @@ func (b *batch) manifest() manifest.Manifest {
 		PublicDigests: s.Scope.Grading.PublicDigests,
 
 		Programs:          b.gradedPrograms(),
-		UnreadLateColumns: s.Scope.Students.Listed().UnreadLateColumns(),
+		UnreadLateColumns: s.Scope.Roster.Listed().UnreadLateColumns(),
 	}
 }
 

@@ -160,8 +160,8 @@ func (b *batch) downloadTime(submission collect.Submission) time.Time {
 
 // isSelected reports whether the user asked to grade a submission. An empty Plan.Only selects all.
 func (b *batch) isSelected(id string) bool {
-	plan := b.session.Scope
-	return (len(plan.Only) == 0 || slices.Contains(plan.Only, id)) && !slices.Contains(plan.Unavailable, id)
+	scope := b.session.Scope
+	return (len(scope.Only) == 0 || slices.Contains(scope.Only, id)) && !slices.Contains(scope.Unavailable, id)
 }
 
 func newJob(settings journal.Key, submission collect.Submission) job {

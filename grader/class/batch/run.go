@@ -93,7 +93,7 @@ func Run(ctx context.Context, plan Plan) (done session.Report, err error) {
 	if err := pages.CheckFeedback(plan.Feedback, collect.ToStored(plan.Submissions), plan.Folder); err != nil {
 		return session.Report{}, err
 	}
-	plan.Roster = students.WithDistinctIDs(plan.Roster, collect.ToStored(plan.Submissions))
+	plan.Gaps = students.WithDistinctIDs(plan.Gaps, collect.ToStored(plan.Submissions))
 	if plan.Only, err = plan.selectedIDs(); err != nil {
 		return session.Report{}, err
 	}

@@ -20,7 +20,7 @@ func (c Listing) readLateness(found []intake.Submission) {
 			if _, isRead := tables[file]; !isRead {
 				tables[file], _ = ReadRoster(file)
 			}
-			lateness := late.Lateness{Words: filepath.Base(file) + " cannot be read"}
+			lateness := late.Lateness{SourceText: filepath.Base(file) + " cannot be read"}
 			if table := tables[file]; table != nil {
 				lateness = table.List.List().LatenessOf(submission.Student)
 			}

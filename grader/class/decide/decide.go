@@ -76,7 +76,7 @@ func Record(out string, request Request, tracks report.Tracks) ([]Effect, sessio
 		s := decider{opened}
 		found, err := session.FindStudents(request.IDs, m, s.Store, s.Scope)
 		unknown, ok := errors.AsType[*students.UnknownIDError](err)
-		if ok && unknown.Near == nil && s.Scope.Students == nil && s.Store.Rows == nil {
+		if ok && unknown.Near == nil && s.Scope.Roster == nil && s.Store.Rows == nil {
 			return m, fmt.Errorf("%w; a student without a submission is known after grades fill, or batch with --roster", err)
 		}
 		if err != nil {
@@ -90,7 +90,7 @@ func Record(out string, request Request, tracks report.Tracks) ([]Effect, sessio
 				return m, err
 			}
 		}
-		u := session.UnitOf(m, s.Store, s.Scope.Students.Stored())
+		u := session.UnitOf(m, s.Store, s.Scope.Roster.Stored())
 		err = cmp.Or(s.checkAmbiguity(request, found, u), request.checkMaximum(), s.checkDeduction(request, found, u))
 		if err != nil {
 			return m, err
@@ -125,7 +125,7 @@ func (s decider) addCommands(
 		return nil, m, err
 	}
 	var effects []Effect
-	sheetMaxima := session.OtherMaxima(s.Store.Sheets, s.Scope.Students.Stored(), m.Total)
+	sheetMaxima := session.OtherMaxima(s.Store.Sheets, s.Scope.Roster.Stored(), m.Total)
 	for _, student := range found {
 		facts := before.CommandFacts(student.ID, preview.Shown[student.ID], request.Adjustment, request.Undo)
 		s.record(request, student, m, facts)

@@ -100,9 +100,9 @@ func (b Grades) History(name string) (students.Person, []string, error) {
 
 // find looks up a student by id, name or email address, in the same way as decide.Record.
 func (b Grades) find(name string) (students.Student, error) {
-	plan := session.Scope{Submissions: collect.FromStored(b.Run.Submissions), Roster: b.Run.Roster}
-	plan.Students = session.LoadState(b.out).StoredRoster()
-	found, err := session.FindStudents([]string{name}, b.Run, b.Store, plan)
+	scope := session.Scope{Submissions: collect.FromStored(b.Run.Submissions), Gaps: b.Run.Roster}
+	scope.Roster = session.LoadState(b.out).StoredRoster()
+	found, err := session.FindStudents([]string{name}, b.Run, b.Store, scope)
 	if err != nil {
 		return students.Student{}, err
 	}

@@ -122,8 +122,8 @@ func (b Grades) pagesToSend(tracks report.Tracks, names map[string]string) (map[
 	if err := b.checkSameAs(state.Run.Time, state.Store); err != nil {
 		return nil, err
 	}
-	plan := session.Scope{Out: b.out, Tracks: tracks, Students: session.LoadState(b.out).StoredRoster()}
-	return pages.ToSend(session.Stored(plan, state.Run, results, state.Store).ForReports(state.Run), names)
+	scope := session.Scope{Out: b.out, Tracks: tracks, Roster: session.LoadState(b.out).StoredRoster()}
+	return pages.ToSend(session.Stored(scope, state.Run, results, state.Store).ForReports(state.Run), names)
 }
 
 // CheckCurrent returns a *refusal.Error if a run or a decision has changed the output folder since b was read.

@@ -70,7 +70,7 @@ func (b Grades) ungradedAmong(submissions []collect.Submission, folder string) (
 	if roster != nil {
 		roster.Join(submissions)
 	}
-	present := students.NewDirectory(session.Scope{Students: roster}.OfRun(b.Run).CurrentStudents())
+	present := students.NewDirectory(session.Scope{Roster: roster}.OfRun(b.Run).CurrentStudents())
 	graded := students.NewDirectory(b.Run.Submissions)
 	isLacking := func(s students.Student) bool { return !s.IsAbsent() && collect.IndexOfID(submissions, s.ID) < 0 }
 	isWithClass := folder == b.Run.Folder || !slices.ContainsFunc(b.Run.Submissions, isLacking)

@@ -113,11 +113,11 @@ func checkAssignment(s *session.Session, class combine.FolderSet) error {
 // afterMerge returns a session for the same output folder, with the merged students, settings and decisions.
 func afterMerge(s *session.Session, merged *combine.Merger) *session.Session {
 	m := merged.Run
-	plan := s.Scope.OfRun(m)
-	plan.Students = session.LoadState(merged.Settings.Path).StoredRoster()
-	plan.SettingsKept = merged.Settings.Path == plan.Out
-	plan.Feedback = cmp.Or(pages.Platform(m.Feedback), pages.RememberedFeedback(plan.Out, s.Previous))
-	next := session.New(plan, s.Journal, s.Previous, merged.Store)
+	scope := s.Scope.OfRun(m)
+	scope.Roster = session.LoadState(merged.Settings.Path).StoredRoster()
+	scope.SettingsKept = merged.Settings.Path == scope.Out
+	scope.Feedback = cmp.Or(pages.Platform(m.Feedback), pages.RememberedFeedback(scope.Out, s.Previous))
+	next := session.New(scope, s.Journal, s.Previous, merged.Store)
 	next.Writer = s.Writer
 	next.Stamp = s.Stamp
 	next.Arrived = merged.Arrived

@@ -14,14 +14,14 @@ import (
 
 // CurrentStudents returns the students who belong to the class in this run: one for each submission, and then the
 // students on the roster who have no submission.
-func (p Scope) CurrentStudents() []students.Student {
-	submissions := slices.DeleteFunc(slices.Clone(p.Submissions), collect.Submission.IsPlaceholder)
-	return collect.ToStored(append(submissions, p.Students.MissingSubmissions(p.Roster)...))
+func (s Scope) CurrentStudents() []students.Student {
+	submissions := slices.DeleteFunc(slices.Clone(s.Submissions), collect.Submission.IsPlaceholder)
+	return collect.ToStored(append(submissions, s.Roster.MissingSubmissions(s.Gaps)...))
 }
 
 // WithAbsent returns the given submissions, and a placeholder for each student who has no submission but whose
 // points the instructor has set with one of the commands.
-func (p Scope) WithAbsent(given []collect.Submission, commands map[string]decision.Record) []collect.Submission {
+func (s Scope) WithAbsent(given []collect.Submission, commands map[string]decision.Record) []collect.Submission {
 	submissions := slices.Clip(given)
 	isListed := map[string]bool{}
 	for _, submission := range given {
@@ -30,7 +30,7 @@ func (p Scope) WithAbsent(given []collect.Submission, commands map[string]decisi
 	for id, c := range commands {
 		// A shard ignores the commands here, because the other shards may not have them, and all shards of a class must
 		// have the same submissions.
-		if p.Shard.Count <= 1 && c.Adjustment.Points != nil && !isListed[id] {
+		if s.Shard.Count <= 1 && c.Adjustment.Points != nil && !isListed[id] {
 			submissions = append(submissions, collect.SubmissionOf(c.Student))
 		}
 	}

@@ -69,7 +69,7 @@ func (s *Session) warnOfLostProgram(submission collect.Submission, r *assessment
 			return err
 		}
 		if earlier.Result.Score > 0 && at.Key.Content != s.Journal.ByID[submission.ID].Key.Content {
-			u := UnitOf(manifest.Manifest{Total: s.Scope.Total}, s.Store, s.Scope.Students.Stored())
+			u := UnitOf(manifest.Manifest{Total: s.Scope.Total}, s.Store, s.Scope.Roster.Stored())
 			doubt := lostProgramDoubt(earlier.Result.Score, u)
 			if key := lostProgramDoubt(earlier.Result.Score, Unit{}).Text; key != doubt.Text {
 				doubt.Key = key

@@ -23,8 +23,8 @@ import (
 // version, whose score is held until the instructor confirms that the download was new.
 func (u *Update) MatchLateness() {
 	s := u.Session
-	cells := s.Scope.Students.Listed().OwnLateCells()
-	for _, absent := range s.Scope.Students.MissingSubmissions(s.Scope.Roster) {
+	cells := s.Scope.Roster.Listed().OwnLateCells()
+	for _, absent := range s.Scope.Roster.MissingSubmissions(s.Scope.Gaps) {
 		if text, found := cells[cmp.Or(absent.Keys...)]; found {
 			s.Store.ReadCell(absent.Keys[0], decision.Cell{Text: text, Since: s.Stamp.Time})
 		}
@@ -67,7 +67,7 @@ func (u *Update) latenessOf(submission collect.Submission, before students.Stude
 	s, now := u.Session, submission.Late
 	last, row := s.Store.Shown[submission.ID], rows.MostChanged(submission.ID)
 	if now.IsKnown {
-		now.Changes = row.Submission.Changes
+		now.Revision = row.Submission.Changes
 	}
 	isSame := last.Files == s.Keys[submission.ID].Content
 	switch {
@@ -97,13 +97,13 @@ func (s *Session) SetLateness(all map[string]late.Lateness) {
 func (s *Session) keepsEarlierVersion(row uploaded.Row, last late.Lateness) bool {
 	isAccepted := row.Accepted != nil || s.Store.Commands[row.ID].Facts.HasAnswer(decision.ResubmissionKey(row))
 	isHandedIn := row.Snapshot.IsHandedIn && !row.Snapshot.IsReopened
-	return row.Submission.IsNewerThan(last.Changes) && (isAccepted || !isHandedIn)
+	return row.Submission.IsNewerThan(last.Revision) && (isAccepted || !isHandedIn)
 }
 
 // uploadOf returns the value of [decision.Facts.Upload]. Gradescope has the number of an upload in its folder's name.
 func uploadOf(submission collect.Submission) string {
 	l := submission.Late
-	return fmt.Sprintf("%s %d %d %d", path.Base(submission.Program), submission.Version.Upload, l.HandedIn, l.Changes)
+	return fmt.Sprintf("%s %d %d %d", path.Base(submission.Program), submission.Version.Upload, l.HandedIn, l.Revision)
 }
 
 // noteLateChanges adds a change for each score that has moved without a new result.

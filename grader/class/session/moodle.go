@@ -22,19 +22,19 @@ func (m *StoredState) CheckMoodle(address string) error {
 	return m.Previous.CheckMoodle(m.out, address)
 }
 
-// MoodleAddress returns the assignment whose mirror the plan grades, or "".
-func (p Scope) MoodleAddress() string { return cmp.Or(p.Mirror, new(mirror.Index)).Address }
+// MoodleAddress returns the assignment whose mirror the scope grades, or "".
+func (s Scope) MoodleAddress() string { return cmp.Or(s.Mirror, new(mirror.Index)).Address }
 
 // section returns the part of the class that the teacher sees, or nil if that is all of it.
-func (p Scope) section() *mirror.Section { return cmp.Or(p.Mirror, new(mirror.Index)).Section }
+func (s Scope) section() *mirror.Section { return cmp.Or(s.Mirror, new(mirror.Index)).Section }
 
-// withOtherSections returns the plan's gaps, with the students of last whom Moodle hides from the teacher.
-func (p Scope) withOtherSections(last *students.RosterGaps) *students.RosterGaps {
-	if p.section() == nil || last == nil {
-		return p.Roster
+// withOtherSections returns the scope's gaps, with the students of last whom Moodle hides from the teacher.
+func (s Scope) withOtherSections(last *students.RosterGaps) *students.RosterGaps {
+	if s.section() == nil || last == nil {
+		return s.Gaps
 	}
-	isSeen := func(person students.Person) bool { return slices.Contains(p.section().Keys, person.ID) }
-	gaps := *p.Roster
+	isSeen := func(person students.Person) bool { return slices.Contains(s.section().Keys, person.ID) }
+	gaps := *s.Gaps
 	gaps.Missing = slices.Concat(gaps.Missing, slices.DeleteFunc(slices.Clone(last.Missing), isSeen))
 	gaps.WithoutZero = slices.Concat(gaps.WithoutZero, slices.DeleteFunc(slices.Clone(last.WithoutZero), isSeen))
 	return &gaps

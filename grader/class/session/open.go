@@ -7,24 +7,24 @@ import (
 	"isrgrade/grader/class/store/manifest"
 )
 
-// StartUpdate reads the last run and the facts of the plan's output folder, and starts an update of it. Unless it is
+// StartUpdate reads the last run and the facts of the scope's output folder, and starts an update of it. Unless it is
 // nil, tellGone gets the names of the submissions that have left the class's folder.
-func StartUpdate(w *folder.Writer, plan Scope, tellGone func(labels []string)) (*Update, error) {
-	state, err := w.Load(w.Journal, plan.Upgrader())
+func StartUpdate(w *folder.Writer, scope Scope, tellGone func(labels []string)) (*Update, error) {
+	state, err := w.Load(w.Journal, scope.Upgrader())
 	if err != nil {
 		return nil, err
 	}
-	if isUsed := state.Run.Schema != ""; isUsed && state.Run.Shard.String() != plan.Shard.String() {
+	if isUsed := state.Run.Schema != ""; isUsed && state.Run.Shard.String() != scope.Shard.String() {
 		return nil, refusal.New("give each shard an output folder of its own",
-			"%s holds shard %s, and this is shard %s", plan.Out, state.Run.Shard, plan.Shard)
+			"%s holds shard %s, and this is shard %s", scope.Out, state.Run.Shard, scope.Shard)
 	}
-	if err := state.Run.CheckMoodle(plan.Out, plan.MoodleAddress()); err != nil {
+	if err := state.Run.CheckMoodle(scope.Out, scope.MoodleAddress()); err != nil {
 		return nil, err
 	}
-	if plan, err = plan.withUnselected(state.Run, state.Store, w.Journal); err != nil {
+	if scope, err = scope.withUnselected(state.Run, state.Store, w.Journal); err != nil {
 		return nil, err
 	}
-	s := New(plan, w.Journal, state.Run, withStoredCells(state.Store, plan.Out))
+	s := New(scope, w.Journal, state.Run, withStoredCells(state.Store, scope.Out))
 	s.Writer = w
 	u := &Update{
 		Session: s, EarlierScores: map[string]manifest.EarlierScore{}, LastRunInterrupted: w.Has(folder.Unfinished),

@@ -16,20 +16,20 @@ import (
 	"isrgrade/internal/suggest"
 )
 
-// OfRun returns the plan with the students of a stored run.
-func (p Scope) OfRun(m manifest.Manifest) Scope {
-	p.Submissions = collect.FromStored(m.Submissions)
-	p.Roster = m.Roster
-	p.Shard = m.Shard
-	p.Total = m.Total
-	p.Late = m.Late
-	return p
+// OfRun returns the scope with the students of a stored run.
+func (s Scope) OfRun(m manifest.Manifest) Scope {
+	s.Submissions = collect.FromStored(m.Submissions)
+	s.Gaps = m.Roster
+	s.Shard = m.Shard
+	s.Total = m.Total
+	s.Late = m.Late
+	return s
 }
 
 // Stored returns the session of the finished run that m describes. It can write reports, but not grade.
-// The plan needs only what m does not say.
-func Stored(plan Scope, m manifest.Manifest, results *journal.Journal, store decision.Store) *Session {
-	s := New(plan.OfRun(m), results, m, store)
+// The scope needs only what m does not say.
+func Stored(scope Scope, m manifest.Manifest, results *journal.Journal, store decision.Store) *Session {
+	s := New(scope.OfRun(m), results, m, store)
 	s.Key = m.Key
 	for _, submission := range s.Submissions {
 		if at, found := results.ByID[submission.ID]; found && !slices.Contains(m.Ungraded, submission.ID) {
@@ -48,9 +48,9 @@ func reopen(w *folder.Writer, tracks report.Tracks) (*Session, manifest.Manifest
 	if err != nil {
 		return nil, m, err
 	}
-	plan := Scope{Out: out, Tracks: tracks, Feedback: pages.RememberedFeedback(out, m)}
-	plan.Students = LoadState(out).StoredRoster()
-	s := Stored(plan, m, w.Journal, state.Store)
+	scope := Scope{Out: out, Tracks: tracks, Feedback: pages.RememberedFeedback(out, m)}
+	scope.Roster = LoadState(out).StoredRoster()
+	s := Stored(scope, m, w.Journal, state.Store)
 	s.Writer = w
 	m, err = s.SyncAbsent(m)
 	return s, m, err

@@ -17,8 +17,8 @@ type Scope struct {
 	Out         string               // the output folder
 	Folder      string               // the folder that holds the submissions
 	Submissions []collect.Submission // all submissions of the class, including those of other shards
-	Students    *collect.Roster      // the roster, which is stored in the output folder; nil for none
-	Roster      *students.RosterGaps // where the roster and the submissions disagree; nil without a roster
+	Roster      *collect.Roster      // it is stored in the output folder; nil for none
+	Gaps        *students.RosterGaps // where the roster and the submissions disagree; nil without a roster
 	Mirror      *mirror.Index        // see [collect.Listing.Mirror]
 	Shard       manifest.Shard       // the part of the class that this machine grades
 	Only        []string             // the submissions to grade, by id or unique name; empty means all

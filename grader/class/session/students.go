@@ -12,10 +12,10 @@ import (
 )
 
 // FindStudents resolves names, such as ids or email addresses, to the students of a run, and omits duplicates. Both m
-// and plan describe that run, and facts holds its stored decisions.
-func FindStudents(names []string, m manifest.Manifest, store decision.Store, plan Scope) ([]students.Student, error) {
-	known := students.NewDirectory(m.Known(store, collect.ToStored(plan.Students.MissingSubmissions(m.Roster))))
-	present := students.NewDirectory(store.Rows.WithKeys(plan.CurrentStudents()))
+// and scope describe that run, and facts holds its stored decisions.
+func FindStudents(names []string, m manifest.Manifest, store decision.Store, scope Scope) ([]students.Student, error) {
+	known := students.NewDirectory(m.Known(store, collect.ToStored(scope.Roster.MissingSubmissions(m.Roster))))
+	present := students.NewDirectory(store.Rows.WithKeys(scope.CurrentStudents()))
 	var found []students.Student
 	isFound := map[string]bool{}
 	for _, name := range names {

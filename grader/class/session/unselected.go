@@ -11,71 +11,71 @@ import (
 	"isrgrade/grader/internal/intake/downloadname"
 )
 
-// withUnselected returns the plan of a run with Scope.Only, in which every other student keeps the row and the page of
+// withUnselected returns the scope of a run with Scope.Only, in which every other student keeps the row and the page of
 // the last run. If such a student's files have changed or are gone, the submission of the last run is used instead.
 // The same holds for the submissions of [Scope.unavailable].
 // A shard cannot do that, because all shards must have the same submissions.
-func (p Scope) withUnselected(last manifest.Manifest, store decision.Store, results *journal.Journal) (Scope, error) {
+func (s Scope) withUnselected(last manifest.Manifest, store decision.Store, results *journal.Journal) (Scope, error) {
 	isKnown := func(e collect.Submission) bool { return students.Index(last.Submissions, e.ID) >= 0 }
-	isUnavailable := p.unavailable()
-	isLimited := len(p.Only) > 0 && slices.ContainsFunc(p.Submissions, isKnown) || p.section() != nil ||
+	isUnavailable := s.unavailable()
+	isLimited := len(s.Only) > 0 && slices.ContainsFunc(s.Submissions, isKnown) || s.section() != nil ||
 		slices.ContainsFunc(last.Submissions, isUnavailable)
-	if !isLimited || !p.Shard.IsWhole() {
-		return p, nil
+	if !isLimited || !s.Shard.IsWhole() {
+		return s, nil
 	}
-	p.Roster = p.withOtherSections(last.Roster)
-	p.Submissions = slices.Clone(p.Submissions)
+	s.Gaps = s.withOtherSections(last.Roster)
+	s.Submissions = slices.Clone(s.Submissions)
 	for _, student := range last.Submissions {
 		position, hasResult := results.ByID[student.ID]
-		if !hasResult || student.IsAbsent() || slices.Contains(slices.Concat(p.Only, last.Ungraded), student.ID) {
+		if !hasResult || student.IsAbsent() || slices.Contains(slices.Concat(s.Only, last.Ungraded), student.ID) {
 			continue
 		}
 		if isUnavailable(student) {
-			p.Unavailable = append(p.Unavailable, student.ID)
-		} else if len(p.Only) == 0 {
+			s.Unavailable = append(s.Unavailable, student.ID)
+		} else if len(s.Only) == 0 {
 			continue
 		}
 		kept := collect.SubmissionOf(student)
 		kept.KeptContent = position.Key.Content
-		at := collect.IndexOfID(p.Submissions, student.ID)
+		at := collect.IndexOfID(s.Submissions, student.ID)
 		if at < 0 {
-			p.Submissions = append(p.Submissions, kept)
-			p.Roster = withKept(p.Roster, last.Roster, student)
+			s.Submissions = append(s.Submissions, kept)
+			s.Gaps = withKept(s.Gaps, last.Roster, student)
 			continue
 		}
-		present := p.Submissions[at].WithChoice(store)
+		present := s.Submissions[at].WithChoice(store)
 		content := present.Content().Digest
 		if content == kept.KeptContent {
 			continue
 		}
 		_, stored, err := results.Read(position)
 		if err != nil {
-			return p, err
+			return s, err
 		}
 		if !present.MatchesOldDigest(kept.KeptContent, stored) {
 			kept.SupersededBy = content
-			p.Submissions[at] = kept
-			p.Roster = withKept(p.Roster, last.Roster, student)
+			s.Submissions[at] = kept
+			s.Gaps = withKept(s.Gaps, last.Roster, student)
 		}
 	}
 	// A kept group may have a student's number.
-	p.Roster = students.WithDistinctIDs(p.Roster, collect.ToStored(p.Submissions))
+	s.Gaps = students.WithDistinctIDs(s.Gaps, collect.ToStored(s.Submissions))
 	order := downloadname.IDOrder()
-	slices.SortStableFunc(p.Submissions, func(a, b collect.Submission) int { return order(a.ID, b.ID) })
-	return p, nil
+	slices.SortStableFunc(s.Submissions, func(a, b collect.Submission) int { return order(a.ID, b.ID) })
+	return s, nil
 }
 
 // unavailable returns a test for the submissions of an earlier run that Moodle does not give to this one. It hides
 // other sections from some teachers. And its download has only each student's newest attempt, so it lacks a student
 // whose attempt is reopened and still empty.
-func (p Scope) unavailable() func(students.Student) bool {
-	if section := p.section(); section != nil {
-		return func(s students.Student) bool { return !slices.Contains(section.IDs, s.ID) }
+func (s Scope) unavailable() func(students.Student) bool {
+	if section := s.section(); section != nil {
+		return func(student students.Student) bool { return !slices.Contains(section.IDs, student.ID) }
 	}
-	reopened := p.Students.Listed().Reopened()
-	return func(s students.Student) bool {
-		isReopened := slices.ContainsFunc(s.Keys, func(key string) bool { return reopened[key] })
-		return isReopened && collect.IndexOfID(p.Submissions, s.ID) < 0
+	reopened := s.Roster.Listed().Reopened()
+	return func(student students.Student) bool {
+		isReopened := slices.ContainsFunc(student.Keys, func(key string) bool { return reopened[key] })
+		return isReopened && collect.IndexOfID(s.Submissions, student.ID) < 0
 	}
 }
 

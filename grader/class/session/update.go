@@ -47,12 +47,12 @@ func (u *Update) Observe() error {
 // observeRoster adds to the facts what the roster shows, if it is Moodle's worksheet. It must come before grading,
 // because the worksheet was downloaded before the submissions.
 func (u *Update) observeRoster() error {
-	s, roster := u.Session, u.Session.Scope.Students
+	s, roster := u.Session, u.Session.Scope.Roster
 	if !roster.IsWorksheet() {
 		return nil
 	}
 	submissions := collect.ToStored(s.Class)
-	absentID := AbsentIDFunc(submissions, collect.ToStored(roster.MissingSubmissions(s.Scope.Roster)))
+	absentID := AbsentIDFunc(submissions, collect.ToStored(roster.MissingSubmissions(s.Scope.Gaps)))
 	class := gradeplan.ClassWork{Ungraded: submissions, AbsentID: absentID}
 	seen, err := sheetroute.Observe(roster.Stored().File, roster.Stored().Content, class, s.Store.Rows)
 	// An older worksheet still names the students, so the run goes on without its dates.
@@ -186,7 +186,7 @@ func (u *Update) Write(m manifest.Manifest) (Report, error) {
 		return Report{}, &ReportsError{s.Scope.Out, "the results are", "run the same command again", err}
 	}
 	done.OlderRoster = u.olderRoster
-	if roster := s.Scope.Students; roster.IsWorksheet() && u.olderRoster == "" {
+	if roster := s.Scope.Roster; roster.IsWorksheet() && u.olderRoster == "" {
 		wasFilled := slices.Contains(s.Store.Downloads, SheetDigest(roster.Stored().Content))
 		done.CanFillRoster = !wasFilled && osfile.Age(roster.Stored().File) <= sheetroute.MaxAge
 	}

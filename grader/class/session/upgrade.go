@@ -14,13 +14,13 @@ import (
 // This file has the rules of early releases that need the cases, the reports or the submitted files. Package folder
 // has all others.
 
-// Upgrader returns what package folder needs to open a folder of an early release for this plan.
-func (p Scope) Upgrader() folder.Upgrader {
+// Upgrader returns what package folder needs to open a folder of an early release for this scope.
+func (s Scope) Upgrader() folder.Upgrader {
 	upgrader := folder.Upgrader{Missing: MissingStudents, Facts: reportedFacts}
-	if suite := p.Grading.Suite; suite != nil {
+	if suite := s.Grading.Suite; suite != nil {
 		upgrader.Cases = journal.Cases{
 			FirstRelease: suite.FirstReleaseDigest(),
-			Suite:        SuiteDigest(p.Grading),
+			Suite:        SuiteDigest(s.Grading),
 			Weights:      suite.WeightsDigest(),
 		}
 	}

@@ -49,7 +49,7 @@ func (s *Session) ForgetSheetsWork() {
 	})
 }
 
-// ForgetGradedWork updates what is known of ungraded work, after a batch has graded the plan's folder.
+// ForgetGradedWork updates what is known of ungraded work, after a batch has graded the scope's folder.
 func (s *Session) ForgetGradedWork() {
 	s.ForgetSheetsWork()
 	elsewhere := slices.DeleteFunc(slices.Clone(s.Store.Refused), func(w decision.Work) bool {
@@ -58,7 +58,7 @@ func (s *Session) ForgetGradedWork() {
 	s.Store.Refused = nil
 	present := students.NewDirectory(s.Scope.CurrentStudents())
 	for _, work := range StillWaiting(elsewhere, nil, []string{s.Scope.Out}) {
-		work.IDs = s.Scope.Students.Listed().AuthorIDs(work.Author, present)
+		work.IDs = s.Scope.Roster.Listed().AuthorIDs(work.Author, present)
 		work.IsPassedOver = true
 		s.AddRefused(work)
 	}

@@ -200,8 +200,8 @@ func batchPlan(
 	return batch.Plan{
 		Site: site, Title: cmp.Or(cfg.Title, defaultTitle(folder, found)), Date: time.Now().Format(time.DateOnly),
 		Folder: config.Absolute(found.Folder), Submissions: found.Submissions, Total: settings.Total,
-		Late:     settings.Late,
-		Students: students.roster, Roster: students.unmatched, Mirror: found.Mirror,
+		Late:   settings.Late,
+		Roster: students.roster, Gaps: students.unmatched, Mirror: found.Mirror,
 		Track: cfg.Track, Tracks: config.FindTrack, Cases: store.Sets, Grading: grading, Warnings: settings.Warnings,
 		Shard: shard, Only: ctx.StringSlice("only"), Regrade: ctx.Bool("regrade"), Jobs: settings.Jobs,
 		// ToolsMemory is the file that caches the versions of compilers and interpreters between runs.

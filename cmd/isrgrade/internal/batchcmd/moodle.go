@@ -110,7 +110,7 @@ func mirrorStudents(
 
 // checkNoPenalty refuses a late rule for an assignment in which Moodle deducts points for late work itself.
 func checkNoPenalty(cfg config.Config, found collect.Listing) error {
-	hasPenalty := func(s collect.Submission) bool { return s.Late.HasPenalty }
+	hasPenalty := func(s collect.Submission) bool { return s.Late.PlatformDeducts }
 	if cfg.Late == (config.Late{}) || !slices.ContainsFunc(found.Submissions, hasPenalty) {
 		return nil
 	}

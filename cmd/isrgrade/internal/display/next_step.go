@@ -34,7 +34,7 @@ func NextStep(w io.Writer, plan batch.Plan, layout, roster string, summary pages
 		return
 	}
 	next := grades.PlanFill(plan.Out, roster, summary.MaxScore)
-	if layout == "Moodle" && !plan.Students.IsWorksheet() {
+	if layout == "Moodle" && !plan.Roster.IsWorksheet() {
 		fmt.Fprintln(w, "Only Moodle's grading worksheet shows who is late; batch reads it if you give it as --roster.")
 	}
 	sheet := cmp.Or(roster, next.Sheet, NewDownload)

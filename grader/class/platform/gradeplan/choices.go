@@ -88,13 +88,13 @@ func (p *planner) applyChoices(it *Item, isAccepted, isReplaced bool) {
 // isPartOfAll reports whether [WholeClass] writes a student's score. It leaves out each grade about which somebody has
 // decided on purpose, and each score that cannot or must not be written.
 func (p *planner) isPartOfAll(it *Item) bool {
-	if len(it.Results) != 1 || len(it.Scores) != 1 || it.Hold != nil {
+	if len(it.Results) != 1 || len(it.Scored) != 1 || it.Hold != nil {
 		return false
 	}
 	if it.IsAccepted || it.Grade.Text != "" || it.IsOutdated && !it.IsReplaced || it.hasScoreInEarlierAttempt() {
 		return false
 	}
-	return p.whyRefused(it, it.Scores[0]) == None
+	return p.whyRefused(it, it.Scored[0].Converted) == None
 }
 
 // acceptance returns what is stored when the user accepts a grade. The acceptance lasts only while that stays the same.

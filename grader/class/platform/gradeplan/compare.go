@@ -131,7 +131,7 @@ func (p *planner) classify(it *Item, agrees bool) Outcome {
 // advise completes it.Difference by the rule of the student's [State].
 func (p *planner) advise(it *Item) {
 	d, rule, base := &it.Difference, it.State.rule(), it.Known.Base
-	canReplace := len(it.Scores) == 1 && p.whyRefused(it, it.Scores[0]) == None
+	canReplace := len(it.Scored) == 1 && p.whyRefused(it, it.Scored[0].Converted) == None
 	// A penalty that the platform does not show cannot be the reason why an old grade is still there.
 	if p.Features.HidesPenalty && it.scoreIs(base) && base.HasSurvived(it.Grade) {
 		rule.reason = NotArrived
@@ -187,7 +187,7 @@ func (it *Item) isBelowScore() bool {
 	if len(it.Scored) != 1 || grade.Points == nil || !it.IsAccepted && it.State.rule().remedy == writeIt {
 		return false
 	}
-	return *grade.Points < it.Scores[0] && !grade.Agrees(it.Scored[0].Score(), it.Scored[0].MaxScore)
+	return *grade.Points < it.Scored[0].Converted && !grade.Agrees(it.Scored[0].Score(), it.Scored[0].MaxScore)
 }
 
 // deductionIfLate returns the instructor's deduction if the work is late, and otherwise 0.

@@ -14,8 +14,8 @@ func (p *planner) findScores(it *Item) error {
 		if p.Max != 0 && p.Max != graded.MaxScore && !canConvert {
 			return &MaximumError{OfPlatform: p.Max, OfResults: graded.MaxScore}
 		}
-		it.Scored = append(it.Scored, graded)
-		it.Scores = append(it.Scores, result.ScaleScore(graded.Score(), graded.MaxScore, p.Max, 0))
+		converted := result.ScaleScore(graded.Score(), graded.MaxScore, p.Max, 0)
+		it.Scored = append(it.Scored, ScoredResult{graded, converted})
 	}
 	return nil
 }
@@ -51,7 +51,7 @@ func (p *planner) dueGrade(it *Item) *result.Points {
 		if it.Obstacle = p.obstacleToScore(it); it.Obstacle != None {
 			return nil
 		}
-		return new(it.Scores[0])
+		return new(it.Scored[0].Converted)
 	}
 	switch {
 	case p.class.InOtherShards[it.waitingID]:
@@ -78,10 +78,10 @@ func (p *planner) obstacleToScore(it *Item) Reason {
 		return GraderFailed
 	case it.Grade.Text != "" && !it.IsReplaced:
 		return HasText
-	case it.Has(it.Scores[0]):
+	case it.Has(it.Scored[0].Converted):
 		return None
 	}
-	return p.whyRefused(it, it.Scores[0])
+	return p.whyRefused(it, it.Scored[0].Converted)
 }
 
 // whyRefused returns why the platform would not take a grade for the student as it is, or None.

@@ -64,7 +64,7 @@ func (l *List) readAttempts() map[string][]attemptRow {
 		lateness := late.FromCell(row.Text(c.late))
 		pushed, commit := parseTag(row.Text(c.tag))
 		if lateness.IsOnTime() && !pastDue.IsZero() && !pushed.Before(pastDue) {
-			lateness = late.Lateness{Words: "on time, but pushed after work that is late"}
+			lateness = late.Lateness{SourceText: "on time, but pushed after work that is late"}
 		}
 		user := normalizeKey(row.Text(c.userColumn()))
 		attempts[user] = append(attempts[user], attemptRow{commit, lateness})
@@ -80,7 +80,7 @@ func latenessOfCommit(attempts []attemptRow, id string) late.Lateness {
 		case a.commit == "" || !strings.HasPrefix(id, a.commit):
 			fromOthers = cmp.Or(fromOthers, latenessOfOther(a.late))
 		case own.Contradicts(a.late):
-			return late.Lateness{Words: "both late and on time"}
+			return late.Lateness{SourceText: "both late and on time"}
 		case !own.IsKnown: // A punctual push stays so if the commit is handed in again.
 			own = a.late
 		}

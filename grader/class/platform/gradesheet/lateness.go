@@ -109,7 +109,7 @@ func (s StudentRow) latenessOfUpload(submission students.Student) late.Lateness 
 	case !isOfGradescope, s.SubmissionID == number, s.SubmissionID+s.submissionTime == "":
 		return s.Status.Late
 	case s.SubmissionID == "" && err != nil:
-		return late.Lateness{Words: "submitted " + s.submissionTime}
+		return late.Lateness{SourceText: "submitted " + s.submissionTime}
 	case s.SubmissionID == "" && handedIn.Unix() == submission.Version.Changed:
 		return s.Status.Late
 	}
@@ -119,7 +119,7 @@ func (s StudentRow) latenessOfUpload(submission students.Student) late.Lateness 
 // latenessOfOther returns what follows for a version of some work from the lateness of another version.
 func latenessOfOther(l late.Lateness) late.Lateness {
 	if l.IsStated() && !l.IsOnTime() {
-		return late.Lateness{Words: "another version may be late"}
+		return late.Lateness{SourceText: "another version may be late"}
 	}
 	return late.Lateness{}
 }
@@ -127,11 +127,11 @@ func latenessOfOther(l late.Lateness) late.Lateness {
 // LatenessOf returns what the table in a platform's download says about the lateness of one of its submissions.
 func (l *List) LatenessOf(submission students.Student) late.Lateness {
 	if l.columns.late < 0 {
-		return late.Lateness{Words: "the download's table has no known heading for lateness"}
+		return late.Lateness{SourceText: "the download's table has no known heading for lateness"}
 	}
 	match := l.Matcher(nil).Match(rosterQuery(submission, authors(submission)[0]))
 	if len(match.Students) == 0 {
-		return late.Lateness{Words: match.Note}
+		return late.Lateness{SourceText: match.Note}
 	}
 	return latenessOfVersion(l.Students[match.Students[0]], submission) // The rows of a team's members are alike.
 }

@@ -27,7 +27,7 @@ func TestWhichColumnIsReadForLatenessAndWhichIsNamed(t *testing.T) {
 		{"Lateness (minutes)", "20", late.By(20 * late.Minute), true, nil},
 		{"Late in hours", "3", late.By(3 * late.Hour), true, nil},
 		{"Late?", "1", late.Marked(), true, nil},
-		{"Late?", "2", late.Lateness{Words: "2"}, true, nil},
+		{"Late?", "2", late.Lateness{SourceText: "2"}, true, nil},
 		{"Late submission", "", late.By(0), true, nil},
 		{"late,commit", ",", late.By(0), true, nil},
 		{"Submission date,Late submission", ",", late.Lateness{}, false, nil},
@@ -89,7 +89,7 @@ func TestWhatClassroom50SaysOfACommit(t *testing.T) {
 		(&Roster{list: l}).Join(joined)
 		want := map[string]late.Lateness{"on time": late.By(0), "late": late.Marked()}[test.want]
 		if !want.IsKnown {
-			want.Words = test.want
+			want.SourceText = test.want
 		}
 		if got := l.LatenessOf(submission); got != want || joined[0].Late != want {
 			t.Errorf("%s: got %#v from the download, and %#v from the roster", name, got, joined[0].Late)

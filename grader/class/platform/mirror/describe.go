@@ -148,5 +148,5 @@ func (d *description) addStatus(
 		d.WorksheetSaved[person.User] = saved
 	}
 	submission.Late = submission.Late.With(r.lateness(s, person, last))
-	submission.Late.HasPenalty = r.class.GradePenalty == moodle.Yes
+	submission.Late.PlatformDeducts = r.class.GradePenalty == moodle.Yes
 }

@@ -43,7 +43,7 @@ func (t Terms) explain(reason gradeplan.Reason, it gradeplan.Item, shown string)
 		return t.hasGrade(shown)
 	case gradeplan.OnScale, gradeplan.Locked, gradeplan.AboveMaximum, gradeplan.EmptyAttemptIsLate,
 		gradeplan.LostOnReopening, gradeplan.UnseenGrade:
-		return t.whyRefused(reason, it.Scores[0], it)
+		return t.whyRefused(reason, it.Scored[0].Converted, it)
 	case gradeplan.IntoEmptyAttempt:
 		return whyNotIntoEmptyAttempt(it)
 	case gradeplan.NotWritten:

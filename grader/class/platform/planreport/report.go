@@ -139,7 +139,7 @@ func (t Terms) unmatched(author gradeplan.Author) Difference {
 
 func (t Terms) difference(it gradeplan.Item, shown string) Difference {
 	d := Difference{
-		Student: Label(it), Grade: shown, Score: t.numbers(it.Scores), Why: t.whyDifferent(it, shown),
+		Student: Label(it), Grade: shown, Score: t.numbers(it.Scores()), Why: t.whyDifferent(it, shown),
 		ID: it.ID(), Key: it.Key(), IsLocked: it.IsLocked, Remedies: it.Difference.Remedies, InPlace: EarlierGrade(it),
 	}
 	if d.InPlace == "" && it.Status.MayHideGrade {

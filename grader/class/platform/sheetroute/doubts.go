@@ -100,7 +100,7 @@ func (c *column) doubtColumn(r *Result, choices gradeplan.Choices) *Doubt {
 // isrgrade did not write, and that the user has neither accepted nor asked to replace.
 func countExternal(plan gradeplan.Plan) (graded, external int) {
 	for _, it := range plan.Items {
-		if len(it.Scores) == 0 {
+		if len(it.Scored) == 0 {
 			continue
 		}
 		graded++

@@ -91,7 +91,7 @@ func (f Facts) isStillTrue(now Facts) bool { return f.Score == now.Score && !f.C
 
 // IsSame reports whether no fact on which a score depends differs, not even the rule.
 func (f Facts) IsSame(now Facts) bool {
-	return f.isStillTrue(now) && f.Late.Words == now.Late.Words && reflect.DeepEqual(f.Rule, now.Rule)
+	return f.isStillTrue(now) && f.Late.SourceText == now.Late.SourceText && reflect.DeepEqual(f.Rule, now.Rule)
 }
 
 // lateChange returns at most one phrase on how the lateness has changed. A platform that tells less changes nothing.

@@ -101,7 +101,7 @@ func FromWorksheet(text string) Lateness {
 // inWords returns the lateness of work about which there is only a text that cannot be read as a time.
 func inWords(text string) Lateness {
 	l := Marked()
-	l.Words = text
+	l.SourceText = text
 	return l
 }
 
@@ -125,7 +125,7 @@ func FromCell(cell string) Lateness {
 	case "y", "yes", "true", "late", "x":
 		return Marked()
 	}
-	return Lateness{Words: cell}
+	return Lateness{SourceText: cell}
 }
 
 // PlainTime rewrites a time that a person has typed as one that [FromCell] reads exactly, such as "2 days late" as

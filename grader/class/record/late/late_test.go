@@ -27,10 +27,10 @@ func TestOnlyASilentSourceStatesNothing(t *testing.T) {
 
 func TestWhatACellSays(t *testing.T) {
 	between := func(from, below Duration) Lateness { return Lateness{IsKnown: true, Min: from, Max: below - 1} }
-	words := func(text string) Lateness { return Lateness{Words: text} }
+	words := func(text string) Lateness { return Lateness{SourceText: text} }
 	for cell, want := range map[string]Lateness{
 		"": By(0), "On time": By(0), "N": By(0), "0.0": By(0), "-": By(0), "FALSE": By(0), "00:00:00": By(0),
-		"yes": Marked(), "Late": Marked(), "Unknown": {Words: "Unknown"},
+		"yes": Marked(), "Late": Marked(), "Unknown": {SourceText: "Unknown"},
 		"25:53:07": By(93187), "2 days": By(2 * Day),
 		"1 day late": between(Day, Day+Hour), "2d (excused)": words("2d (excused)"),
 		"-2h": By(0), "−4d": By(0), "-26:00:00": By(0), "2 hours early": By(0), "not 2d late": words("not 2d late"),
@@ -59,7 +59,7 @@ func TestAPersonsTimeIsExact(t *testing.T) {
 	} {
 		want := By(test.want)
 		if test.want == unknown {
-			want = Lateness{Words: test.cell}
+			want = Lateness{SourceText: test.cell}
 		}
 		if cell := PlainTime(test.cell, test.unit); FromCell(cell) != want || want.IsKnown && !HasTime(cell) {
 			t.Errorf("%q in %q: got %q, which is %#v", test.cell, test.unit, cell, FromCell(cell))

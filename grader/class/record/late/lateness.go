@@ -14,16 +14,22 @@ type Lateness struct {
 	Max     Duration `json:"max"` // [Forever] if the platform gives no limit
 	// IsOfGroup is set if the range comes from the different due dates of a group's members.
 	IsOfGroup bool `json:"group,omitempty"`
-	// Words is what the source says about the work, if that cannot be read as a time. It may say that it does not know.
-	Words  string `json:"words,omitempty"`
-	Source Source `json:"source,omitempty"`
+	Statement
+}
+
+// A Statement says where a [Lateness] comes from, and what else that source has said about the work.
+type Statement struct {
+	// SourceText is what the source says, if that cannot be read as a time. It may say that it does not know.
+	SourceText string `json:"words,omitempty"`
+	Source     Source `json:"source,omitempty"`
 	// Due and HandedIn are the student's due date and the time of the work, in Unix time; 0 if unknown.
 	Due      int64 `json:"due,omitempty"`
 	HandedIn int64 `json:"handed_in,omitempty"`
-	// Changes is how many times Moodle's worksheets had shown a new date for the work that this lateness is about.
-	Changes int `json:"changes,omitempty"`
-	// HasPenalty is set if the platform is known to deduct points for late work itself.
-	HasPenalty bool `json:"penalty,omitempty"`
+	// Revision says which version of the work a Moodle worksheet was about. It counts the new dates that the worksheets
+	// had shown for the submission until then.
+	Revision int `json:"changes,omitempty"`
+	// PlatformDeducts is set if the platform is known to deduct points for late work itself.
+	PlatformDeducts bool `json:"penalty,omitempty"`
 }
 
 // A Source says who has stated a lateness. The zero value stands for a platform.
@@ -61,7 +67,7 @@ func (l Lateness) AtMost() Lateness {
 }
 
 // IsStated reports whether a source has said anything about the work, even that its lateness is unknown.
-func (l Lateness) IsStated() bool { return l.IsKnown || l.Words != "" }
+func (l Lateness) IsStated() bool { return l.IsKnown || l.SourceText != "" }
 
 // IsLate reports whether the work is certainly late, at least for one member of a group.
 func (l Lateness) IsLate() bool { return l.Min > 0 || l.IsOfGroup }
@@ -107,7 +113,7 @@ func (l Lateness) With(member Lateness) Lateness {
 	l.IsOfGroup = l.IsOfGroup || differs && max(l.Min, member.Min) > 0
 	l.Min = min(l.Min, member.Min)
 	l.Max = max(l.Max, member.Max)
-	l.Words = cmp.Or(l.Words, member.Words)
+	l.SourceText = cmp.Or(l.SourceText, member.SourceText)
 	return l
 }
 
@@ -127,7 +133,7 @@ func (l Lateness) Range() string {
 	case l.Max == Forever && !l.IsLate():
 		return "may be late"
 	case l.Max == Forever:
-		return cmp.Or(l.Words, "late")
+		return cmp.Or(l.SourceText, "late")
 	case l.IsOfGroup && l.Min > 0:
 		return l.Min.String() + " to " + l.Max.String() + " late"
 	case l.Min == 0:

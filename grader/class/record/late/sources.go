@@ -20,7 +20,7 @@ func (l Lateness) WithEarlierCell(cell string) Lateness {
 	if l.IsStated() || FromCell(cell).IsOnTime() {
 		return l
 	}
-	return Lateness{Words: cell, Source: EarlierCell}
+	return Lateness{SourceText: cell, Source: EarlierCell}
 }
 
 // OrEarlier returns l, or what was known of the same upload before, if l says nothing or only the same more vaguely.

@@ -14,7 +14,7 @@ func TestWhenACellOfTheOwnRosterCounts(t *testing.T) {
 		"empty, without a platform":  {unknown, "", By(0)},
 		"empty, beside a mark":       {Marked(), "", Marked()},
 		"no, beside a mark":          {Marked(), "no", Marked()},
-		"no, beside a contradiction": {Lateness{Words: "pushed later"}, "no", unknown},
+		"no, beside a contradiction": {Lateness{SourceText: "pushed later"}, "no", unknown},
 		"0, beside a mark":           {Marked(), "0", By(0)},
 		"a time, beside a mark":      {Marked(), "26h", By(26 * Hour)},
 		"yes, beside a time":         {By(Day), "yes", By(Day)},

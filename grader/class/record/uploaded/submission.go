@@ -18,17 +18,7 @@ type SubmissionState struct {
 	Language string   `json:"language,omitempty"`  // the title of the date column, which identifies the language
 	FollowUp bool     `json:"follow_up,omitempty"` // whether Moodle says that the person handed in after being graded
 	Changes  int      `json:"changes,omitempty"`   // how many times a sheet has shown that the submission changed
-	// IsNewer is set while the submission in Moodle is newer than the graded files. IsExpected is set if a run has graded
-	// new files that no sheet has shown yet, so that a new date in the next sheet does not set IsNewer.
-	IsNewer    bool `json:"newer,omitempty"`
-	IsExpected bool `json:"expected,omitempty"`
-	// IsUndated is set if the graded files have changed, and no new date accounts for that.
-	IsUndated bool `json:"undated,omitempty"`
-	// Files holds, by their digest, each version of the files that was graded and then replaced by another. Its value is the
-	// value of Changes to which that version belongs, or undated.
-	Files map[string]int `json:"files,omitempty"`
-	// HadSameFiles is set if a run has found no new files since IsNewer was set, as after a draft was submitted unchanged.
-	HadSameFiles bool `json:"same_files,omitempty"`
+	Pairing
 	// IsReopened is set if a sheet has shown a new, empty attempt since the person's files were graded.
 	IsReopened bool `json:"reopened,omitempty"`
 	// IsUnconfirmed is set if no run has followed the first sheet with the present date. The graded files are assumed to
@@ -36,6 +26,24 @@ type SubmissionState struct {
 	IsUnconfirmed bool `json:"unconfirmed,omitempty"`
 
 	isRewritten bool // see [Rows.MarkRewrittenDates]
+}
+
+// A Pairing says how the graded files relate to the dates of the worksheets, which are downloaded at other times. At
+// most one of IsNewer, IsExpected and IsUndated is set. If none is, the graded files belong to the newest date.
+type Pairing struct {
+	// IsNewer is set while the submission in Moodle is newer than the graded files.
+	IsNewer bool `json:"newer,omitempty"`
+	// IsExpected is set if a run has graded new files that no sheet has shown yet. A new date in the next sheet is then
+	// theirs.
+	IsExpected bool `json:"expected,omitempty"`
+	// IsUndated is set if the graded files have changed, and no new date accounts for that.
+	IsUndated bool `json:"undated,omitempty"`
+	// Files holds, by their digest, each version of the files that was graded and then replaced by another. Its value is
+	// the value of [SubmissionState.Changes] to which that version belongs, or undated.
+	Files map[string]int `json:"files,omitempty"`
+	// HadSameFiles is set only beside IsNewer, if a run has since found no new files, as after a draft was submitted
+	// unchanged.
+	HadSameFiles bool `json:"same_files,omitempty"`
 }
 
 // Date returns the newest date, or "" if no sheet had one.
@@ -75,7 +83,7 @@ func (s SubmissionState) next(seen SubmissionState) SubmissionState {
 	s.IsUnconfirmed = s.IsUnconfirmed || isDate(s.Date()) && (isFirst || changed && s.IsExpected)
 	if changed {
 		s.Changes++
-		s.IsNewer, s.HadSameFiles, s.IsUndated = !s.IsExpected, false, false
+		s.Pairing = Pairing{IsNewer: !s.IsExpected, Files: s.Files}
 	} else if s.IsExpected && wasDated && isDate(seen.Date()) {
 		s.IsUndated = true
 	}

@@ -3,6 +3,8 @@ package uploaded
 import (
 	"strings"
 	"testing"
+
+	"pgregory.net/rapid"
 )
 
 // after returns Ada's rows after a history. A capital letter is a run that grades those files, and _ is one without
@@ -88,4 +90,17 @@ func TestANewerSubmissionWaitsForOneDownload(t *testing.T) {
 			t.Errorf("after %s: %+v", history, rows)
 		}
 	}
+}
+
+func TestTheFilesArePairedWithTheDatesInOneWay(t *testing.T) {
+	steps := rapid.SampledFrom(strings.Fields("A B C _ reopen German - ? 1 3 5 9"))
+	rapid.Check(t, func(r *rapid.T) {
+		history := append([]string{"?"}, rapid.SliceOfN(steps, 1, 20).Draw(r, "history")...)
+		for end := range history {
+			p := after(strings.Join(history[:end+1], " "))[0].Submission.Pairing
+			if p.IsNewer && (p.IsExpected || p.IsUndated) || p.IsExpected && p.IsUndated || p.HadSameFiles && !p.IsNewer {
+				r.Fatalf("after %v: %+v", history[:end+1], p)
+			}
+		}
+	})
 }

@@ -45,17 +45,17 @@ func askLate(r StudentRecord) []Question {
 	if l.Source == late.EarlierCell {
 		return r.adviseIf(r.isOpenLateWork(), decision.KeyLate, describeEarlierCell(l), "")
 	}
-	isFree := r.isOpenLateWork() && l.IsLate() && !l.HasPenalty
+	isFree := r.isOpenLateWork() && l.IsLate() && !l.PlatformDeducts
 	return r.adviseIf(isFree, decision.KeyLate, l.String(), r.canvasWarning())
 }
 
 func describeEarlierCell(l late.Lateness) string {
-	return fmt.Sprintf("the roster said %q before these files arrived", l.Words)
+	return fmt.Sprintf("the roster said %q before these files arrived", l.SourceText)
 }
 
 func askPenalized(r StudentRecord) []Question {
 	l := r.Status.Late
-	return r.askIf(l.IsLate() && l.HasPenalty && r.Notices.Terms.Rule == nil, decision.KeyLate, l.String())
+	return r.askIf(l.IsLate() && l.PlatformDeducts && r.Notices.Terms.Rule == nil, decision.KeyLate, l.String())
 }
 
 func (r StudentRecord) canvasWarning() string {
@@ -102,10 +102,10 @@ func sayLateUnclear(r StudentRecord, _ hold.Reason) Question {
 		problem = "nothing says how late this version is, but another one may be late"
 		return r.askForLateness(problem, "run batch with the submissions and the sheet of the same moment")
 	case !s.Late.IsKnown:
-		problem = fmt.Sprintf("%q does not say how late the work is", s.Late.Words)
+		problem = fmt.Sprintf("%q does not say how late the work is", s.Late.SourceText)
 		return r.askForLateness(problem, "a time needs a unit, as in 2d")
-	case s.Late.Words != "":
-		problem = fmt.Sprintf("%q cannot be read as a time", s.Late.Words)
+	case s.Late.SourceText != "":
+		problem = fmt.Sprintf("%q cannot be read as a time", s.Late.SourceText)
 	case s.Late.IsOfGroup:
 		problem += ", since the members have different due dates"
 	case s.Late.Min == 0:

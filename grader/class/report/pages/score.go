@@ -10,12 +10,12 @@ import (
 
 // PageOptionsOf returns what a student's page shows of an assessment besides its result.
 func PageOptionsOf(a assessment.Assessment) report.PageOptions {
-	a.Late.Words = "" // They may be a remark of the instructor's, even about another member of the group.
+	a.Late.SourceText = "" // They may be a remark of the instructor's, even about another member of the group.
 	options := report.PageOptions{
 		Title: a.DisplayName(), Commit: a.Commit, FinalScore: a.FinalScore, DecisionNote: a.Remark,
 		Facts: append([]report.Fact{{Name: "Submission", Value: a.ID}}, lateFacts(a)...),
 	}
-	if a.Late.HasPenalty && a.Late.IsLate() {
+	if a.Late.PlatformDeducts && a.Late.IsLate() {
 		options.ScoreNote = "The work is late, so Moodle's own late penalty may lower this score in the gradebook."
 	}
 	for _, step := range a.Steps {

@@ -61,7 +61,7 @@ func (r Record) isOnTimeInSheet() bool {
 func (r Record) sheetGivesOtherScore() bool {
 	graded, shown, rule := r.Program().Late, r.Status.Late, r.Notices.Terms.Rule
 	isNews := shown.IsKnown && (!graded.IsKnown || shown.Contradicts(graded) || shown.IsOfGroup && !graded.IsOfGroup)
-	hasNewer := r.Rows.MostChanged(r.ID).Submission.IsNewerThan(graded.Changes)
+	hasNewer := r.Rows.MostChanged(r.ID).Submission.IsNewerThan(graded.Revision)
 	costsTheSame := rule.CostsTheSame(shown.Min, graded.Min) && rule.CostsTheSame(shown.Max, graded.Min)
 	return isNews && !hasNewer && !costsTheSame
 }
