@@ -115,6 +115,22 @@ func TestACrashIsNotBlamedOnTheLineOfAnotherFault(t *testing.T) {
 	}
 }
 
+func TestTheCauseOfACrashIsNotCalledItsLine(t *testing.T) {
+	cause := result.Location{File: "f", Line: 4, Evidence: result.EvidenceEdit, Fault: result.FaultCrash}
+	crash := result.Location{File: "f", Line: 14, Evidence: result.EvidenceCrash, Fault: result.FaultCrash}
+	for want, locations := range map[string][]result.Location{
+		"the program crashes, because of f:4": {cause, crash},
+		"the program crashes, at f:14":        {crash},
+	} {
+		r := withRules()
+		r.Cases = []result.CaseResult{{Stage: "1-log", Verdict: result.RunTimeError, Evidence: &result.Evidence{}}}
+		r.Locations = locations
+		if got := LaterEntry(List(r)[0]); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
 func TestAnEditThatOnlyMendsALaterRuleOrALikelyMistakeIsASuspicion(t *testing.T) {
 	for _, test := range []struct {
 		fault  string

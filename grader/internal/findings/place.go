@@ -22,8 +22,10 @@ func (p Place) String() string {
 	return p.after(wording.ConfirmedTitle+": ", wording.SuspectedTitle+": ")
 }
 
-// inSentence returns the place as the end of a sentence.
-func (p Place) inSentence() string { return p.after("at ", "perhaps at ") }
+// inSentence returns the place as the end of a sentence, after a preposition.
+func (p Place) inSentence(preposition string) string {
+	return p.after(preposition, "perhaps "+preposition)
+}
 
 func (p Place) after(ifConfirmed, ifSuspected string) string {
 	lines := strings.Join(p.Lines, " and ")

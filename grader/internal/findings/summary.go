@@ -110,8 +110,14 @@ func LaterEntry(f Finding) string {
 		return entry
 	}
 	place := f.Places[0]
-	place.IsConfirmed = place.IsConfirmed || f.Kind == Crash && f.Locations[0].Evidence == result.EvidenceCrash
-	return entry + ", " + place.inSentence()
+	switch {
+	case f.Kind != Crash:
+	case f.Locations[0].IsEdit(): // The program may crash on another line than the one that has the cause.
+		return entry + ", " + place.inSentence("because of ")
+	case f.Locations[0].Evidence == result.EvidenceCrash:
+		place.IsConfirmed = true
+	}
+	return entry + ", " + place.inSentence("at ")
 }
 
 // LaterPlace returns a sentence on the first source line of a further finding, for a summary that does not list them. It

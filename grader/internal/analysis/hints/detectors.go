@@ -104,7 +104,7 @@ func replyDetectors() []detector {
 			advise: strayValueAdvice, deferrable: true, asPrinted: true},
 		{id: result.HintEmptyEntry, title: "an empty entry in a list", detect: emptyEntry, deferrable: true, asPrinted: true},
 		{id: result.HintFormat, title: "the format of a reply", detect: unless(emptyEntry, wrongFormat),
-			advice: formatAdvice, asPrinted: true},
+			advise: formatAdvice, asPrinted: true},
 		{id: result.HintMissingField, title: "a missing field in a reply", detect: missingField,
 			advice: "print every field, in the order that the exercise specifies", asPrinted: true},
 		{id: result.HintMalformedReply, title: malformed, advise: wellFormedAdvice,

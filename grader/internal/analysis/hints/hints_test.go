@@ -146,3 +146,15 @@ func TestTextBeforeAReplyIsNotTakenForAPromptOfPython(t *testing.T) {
 		t.Errorf("the hints are %s", got)
 	}
 }
+
+func TestAValueWithALineEndPointsToTheInput(t *testing.T) {
+	for stdout, want := range map[string]bool{
+		"t=0 LEO=0 HW=0 ISR=5\n WRITES=OK\n": true,
+		"t=0 LEO=0 HW=0 isr=5 WRITES=OK\n":   false,
+	} {
+		run := runOf(isr.Track().Model, stdout, "", 0)
+		if got := formatAdvice(&run); strings.Contains(got, "line end") != want {
+			t.Errorf("%q: the advice is %q", stdout, got)
+		}
+	}
+}

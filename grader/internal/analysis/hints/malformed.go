@@ -136,7 +136,13 @@ func formatFault(r *trial.Run) (tolerant.Fault, bool) {
 	return r.Output.First(tolerant.Separator, tolerant.LetterCase, tolerant.IsRewrite)
 }
 
-const formatAdvice = "Names, upper and lower case, blanks and punctuation must be exactly as in the exercise"
+func formatAdvice(r *trial.Run) string {
+	if fault, _ := formatFault(r); !r.Hidden && fault.Field == "" && strings.Contains(fault.Text, `\n`) {
+		return "A reply is one line. The last word of an input line keeps its line end, " +
+			"unless you remove that, or split the line at all white space"
+	}
+	return "Names, upper and lower case, blanks and punctuation must be exactly as in the exercise"
+}
 
 func wrongFormat(r *trial.Run) (string, bool) {
 	fault, found := formatFault(r)
