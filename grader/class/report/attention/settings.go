@@ -36,6 +36,9 @@ func SettingsToCheck(m manifest.Manifest) []string {
 		text := fmt.Sprintf(
 			"a run dropped %s (perhaps by accident); in %s, write %s to undo that, or %s to confirm it",
 			name, file, inlineYAML(groups[name], m.Dropped), inlineYAML(groups[name], m.Values))
+		if table, _, isNested := strings.Cut(groups[name][0], "."); isNested {
+			text += ", beside any other keys of " + table
+		}
 		if slices.ContainsFunc(groups[name], isSecret) {
 			text += whereSecretIs
 		}

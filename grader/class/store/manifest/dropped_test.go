@@ -11,6 +11,7 @@ import (
 func TestWhichSettingsWereDropped(t *testing.T) {
 	type values = map[string]string
 	const cpu, own, extra, cases = "limits.cpu", "weights.own", "suites.extra", "suites.cases"
+	const wall = "limits.wall"
 	for _, test := range []struct {
 		name                     string
 		last, now, droppedBefore values
@@ -31,6 +32,21 @@ func TestWhichSettingsWereDropped(t *testing.T) {
 			name: "a new limit",
 			last: values{cpu: "2s", HiddenSeed: "1"}, now: values{cpu: "5s", HiddenSeed: "1"}, named: "limits",
 			want: "",
+		},
+		{
+			name: "an edit of the CPU limit ends --timeout",
+			last: values{cpu: "2s", wall: "20s"}, now: values{cpu: "3s", wall: "50s"}, named: cpu,
+			want: "",
+		},
+		{
+			name: "a deleted wall time",
+			last: values{cpu: "2s", wall: "20s"}, now: values{cpu: "2s", wall: "50s"}, named: cpu,
+			want: wall,
+		},
+		{
+			name: "both limits are deleted",
+			last: values{cpu: "2s", wall: "20s"}, now: values{cpu: "5s", wall: "50s"},
+			want: cpu + " " + wall,
 		},
 		{
 			name: "a forgotten flag is given again",

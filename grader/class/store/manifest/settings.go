@@ -89,6 +89,10 @@ func DroppedSettings(last Manifest, stated Stated) map[string]string {
 	if was["suites.extra"] == "" && (now["suites.extra"] != "" || was["suites.cases"] == "") {
 		delete(dropped, "weights.own")
 	}
+	// The flag --timeout changes both limits on time. An edit of limits.cpu ends that flag, and so changes both again.
+	if was["limits.cpu"] != now["limits.cpu"] && slices.Contains(stated.Named, "limits.cpu") {
+		delete(dropped, "limits.wall")
+	}
 	maps.Copy(dropped, last.Dropped)
 	maps.DeleteFunc(dropped, func(path, value string) bool {
 		return stated.Values == nil || stated.Values[path] == value ||
