@@ -5,7 +5,13 @@ import "slices"
 
 // Filter returns a new slice with the elements for which keep reports true.
 func Filter[T any](all []T, keep func(T) bool) []T {
-	return slices.DeleteFunc(slices.Clone(all), func(x T) bool { return !keep(x) })
+	kept := all[:0:0] // It is nil only if all is.
+	for _, x := range all {
+		if keep(x) {
+			kept = append(kept, x)
+		}
+	}
+	return kept
 }
 
 // AppendNew appends the values that list does not contain yet.

@@ -85,7 +85,7 @@ func (b Grades) Decisions() []students.Person {
 // History looks up a student by id, name or email address. It returns the student, and a line of text for each decision
 // about that student, the earliest first. Any error is an *UnknownIDError.
 func (b Grades) History(name string) (students.Person, []string, error) {
-	found, err := b.find(name)
+	found, err := b.find(name, b.storedRoster())
 	if err != nil {
 		return students.Person{}, nil, err
 	}
@@ -98,10 +98,12 @@ func (b Grades) History(name string) (students.Person, []string, error) {
 	return student, lines, nil
 }
 
+// storedRoster reads the output folder's copy of the roster. It returns nil if there is none.
+func (b Grades) storedRoster() *collect.Roster { return session.LoadState(b.out).StoredRoster() }
+
 // find looks up a student by id, name or email address, in the same way as decide.Record.
-func (b Grades) find(name string) (students.Student, error) {
-	scope := session.Scope{Submissions: collect.FromStored(b.Run.Submissions), Gaps: b.Run.Roster}
-	scope.Roster = session.LoadState(b.out).StoredRoster()
+func (b Grades) find(name string, roster *collect.Roster) (students.Student, error) {
+	scope := session.Scope{Submissions: collect.FromStored(b.Run.Submissions), Roster: roster, Gaps: b.Run.Roster}
 	found, err := session.FindStudents([]string{name}, b.Run, b.Store, scope)
 	if err != nil {
 		return students.Student{}, err

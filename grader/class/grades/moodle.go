@@ -46,7 +46,7 @@ func (b Grades) MoodleStudents(live *moodle.ClassState) (map[int64]moodleroute.U
 			}
 		}
 	}
-	missing := session.LoadState(b.out).StoredRoster().Listed().Missing(b.Run.Roster)
+	missing := b.storedRoster().Listed().Missing(b.Run.Roster)
 	absentID := session.AbsentIDFunc(b.Run.Submissions, missing)
 	earlier := mirror.Earlier{Submissions: b.Run.Submissions, Gone: b.Run.Gone, Rows: b.Store.Rows}
 	earlier.RecallNumbers(live)
@@ -122,7 +122,7 @@ func (b Grades) pagesToSend(tracks report.Tracks, names map[string]string) (map[
 	if err := b.checkSameAs(state.Run.Time, state.Store); err != nil {
 		return nil, err
 	}
-	scope := session.Scope{Out: b.out, Tracks: tracks, Roster: session.LoadState(b.out).StoredRoster()}
+	scope := session.Scope{Out: b.out, Tracks: tracks, Roster: b.storedRoster()}
 	return pages.ToSend(session.Stored(scope, state.Run, results, state.Store).ForReports(state.Run), names)
 }
 

@@ -22,14 +22,15 @@ import (
 
 // Class returns the assessments, and what else the output folder knows of the students' work.
 func (b Grades) Class() gradeplan.ClassWork {
-	missing := session.LoadState(b.out).StoredRoster().Listed().Missing(b.Run.Roster)
+	roster := b.storedRoster()
+	missing := roster.Listed().Missing(b.Run.Roster)
 	return gradeplan.ClassWork{
 		Results: b.Results, Ungraded: b.Ungraded, InOtherShards: b.InOtherShards(), NewWork: b.ungradedWork(),
 		NoProgram: slices.Concat(b.typedNow, b.HandedInNoProgram()), Gone: b.Gone, Missing: missing,
 		AbsentID: session.AbsentIDFunc(b.Run.Submissions, missing),
 		Observed: b.Index().ClassFacts,
 		FindID: func(name string) (string, error) {
-			student, err := b.find(name)
+			student, err := b.find(name, roster)
 			return student.ID, err
 		},
 	}

@@ -63,8 +63,9 @@ type planner struct {
 func Make(assignment Assignment, class ClassWork, history History, choices Choices) (Plan, error) {
 	p := &planner{Assignment: assignment, class: class, history: history, choices: choices}
 	p.recall = history.Rows.Updater()
-	for _, student := range p.Students {
-		p.plan.Items = append(p.plan.Items, Item{Recipient: student})
+	p.plan.Items = make([]Item, len(p.Students))
+	for at, student := range p.Students {
+		p.plan.Items[at].Recipient = student
 		if student.Status.hasOwnTime() {
 			p.withOwnTime = append(p.withOwnTime, student)
 		}

@@ -1,10 +1,11 @@
 package gradesheet
 
 import (
-	"isrgrade/grader/class/platform/gradeplan"
 	"slices"
 	"strings"
 	"sync"
+
+	"isrgrade/grader/class/platform/gradeplan"
 )
 
 // This file reads the column Status of Moodle's grading worksheet.
@@ -95,6 +96,9 @@ func statusParts(status string) []string {
 }
 
 func stateOf(status string) state {
+	if status == "" {
+		return unknownState
+	}
 	first := statusParts(status)[0]
 	switch known := phrases(); {
 	case slices.Contains(known.none, NormalizeTitle(first)):

@@ -100,7 +100,7 @@ func needsAttention(class Index, isFilling bool) Attention {
 	// Moodle has said who handed in nothing, and each command says by itself when to send.
 	if !class.Notices.IsFromMoodle {
 		doubtZeros(byKind, records, len(class.Notices.WithoutResult))
-		byKind[toUpload] = class.uploadReminder(isFilling)
+		byKind[toUpload] = class.uploadReminder(records, isFilling)
 	}
 	byKind[notInSheet] = append(byKind[notInSheet], class.joinNotInSheet(withoutRow)...)
 	byKind[unmentioned] = joinUnmentioned(byKind[unmentioned])

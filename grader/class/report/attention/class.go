@@ -1,6 +1,8 @@
 package attention
 
 import (
+	"sync"
+
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/students"
 	"isrgrade/grader/class/review/hold"
@@ -35,10 +37,11 @@ func IndexOf(m manifest.Manifest, store decision.Store, otherCases []string) Ind
 // unusedDecisions returns the students whose decision changes a grade, but who have no result to apply it to.
 func unusedDecisions(m manifest.Manifest, store decision.Store) []students.Person {
 	var unused []students.Person
-	submitted, known := students.NewDirectory(m.Submissions), m.Directory(store)
+	submitted := students.NewDirectory(m.Submissions)
+	known := sync.OnceValue(func() students.Directory { return m.Directory(store) })
 	for _, id := range decision.IDs(store.State) {
 		if set := store.Commands[id].Adjustment; set.ChangesGrade() && !submitted.Has(id) {
-			unused = append(unused, known.Person(id, set.In(m.Total).Describe()+", but there is no submission"))
+			unused = append(unused, known().Person(id, set.In(m.Total).Describe()+", but there is no submission"))
 		}
 	}
 	return unused

@@ -154,7 +154,7 @@ func TestWhomTheReminderToUploadNames(t *testing.T) {
 				facts := decision.Facts{SheetEntries: []string{decision.KeyNotInSheet}}
 				class.Notices.Decisions = map[string]decision.Decision{"ada": {Seen: facts}}
 			}
-			all := class.uploadReminder(test.afterFill)
+			all := class.uploadReminder(class.Records(), test.afterFill)
 			if got := len(all) > 0 && strings.Contains(all[0].Text, test.text); got != test.want {
 				t.Errorf("the reminder says %q: got %t, want %t", test.text, got, test.want)
 			}

@@ -6,6 +6,7 @@ import (
 
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/uploaded"
+	"isrgrade/grader/class/review/hold"
 	"isrgrade/internal/textfmt"
 )
 
@@ -37,13 +38,13 @@ func (class Index) Scores() []uploaded.Score {
 // differs from the grade that "grades fill" last wrote or "grades verify" last saw, or who has no such grade. StaleSheets
 // returns nil until one of these commands has been run.
 func (class Index) StaleSheets() (lines []string) {
-	for _, reminder := range class.uploadReminder(false) {
+	for _, reminder := range class.uploadReminder(class.Records(), false) {
 		lines = append(lines, reminder.Text)
 	}
 	return lines
 }
 
-func (class Index) uploadReminder(onlyWithoutRow bool) []AttentionEntry {
+func (class Index) uploadReminder(records []*hold.Record, onlyWithoutRow bool) []AttentionEntry {
 	sheets := class.Notices.Sheets
 	if !sheets.Rows.HasGrades() {
 		return nil
@@ -52,7 +53,10 @@ func (class Index) uploadReminder(onlyWithoutRow bool) []AttentionEntry {
 	for _, e := range sheets.SheetEntries {
 		isLacking[e.ID] = isLacking[e.ID] || e.Kind == decision.KindNotInSheet
 	}
-	holds := Holds(class)
+	byID := map[string]*hold.Record{}
+	for _, r := range records {
+		byID[r.ID] = r
+	}
 	var labels []string
 	anyLacking := false
 	advice := "download the sheet again, fill it, and upload the result"
@@ -62,7 +66,7 @@ func (class Index) uploadReminder(onlyWithoutRow bool) []AttentionEntry {
 		advice = "that needs a sheet with their rows"
 	}
 	for _, person := range slices.Concat(sheets.Rows.Compare(class.Scores())) {
-		if holds[person.ID] != nil || onlyWithoutRow && !isLacking[person.ID] {
+		if r := byID[person.ID]; r != nil && r.Hold() != nil || onlyWithoutRow && !isLacking[person.ID] {
 			continue
 		}
 		if isLacking[person.ID] && class.isSettled(person.ID, decision.KeyNotInSheet) {

@@ -2,6 +2,7 @@ package manifest
 
 import (
 	"slices"
+	"sync"
 
 	"isrgrade/grader/class/record/decision"
 	"isrgrade/grader/class/record/students"
@@ -10,7 +11,8 @@ import (
 // Decisions returns each student's command as a [decision.Decision] for the reports, by student id.
 func (m Manifest) Decisions(store decision.Store) map[string]decision.Decision {
 	all := map[string]decision.Decision{}
-	submitted, known := students.NewDirectory(m.Submissions), m.Directory(store)
+	submitted := students.NewDirectory(m.Submissions)
+	known := sync.OnceValue(func() students.Directory { return m.Directory(store) })
 	for id, c := range store.Commands {
 		set := c.Adjustment.In(m.Total)
 		d := decision.Decision{
@@ -25,7 +27,7 @@ func (m Manifest) Decisions(store decision.Store) map[string]decision.Decision {
 			d.Does = c.Describe()
 		}
 		if student, found := submitted.Find(id); !found {
-			d.Name = known.Person(id, "").Name
+			d.Name = known().Person(id, "").Name
 		} else if set.Program != "" && student.Choice == "" {
 			d.Does = set.DescribeWithoutProgram()
 		}
