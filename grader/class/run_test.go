@@ -182,13 +182,16 @@ func TestAnotherRosterChangesTheReportsAndGradesNothing(t *testing.T) {
 		t.Error("without a roster, results.json mentions one")
 	}
 	before := s.runs.Load()
-	s.plan.Gaps = &students.RosterGaps{Missing: []students.Person{{ID: "9", Name: "Kurt"}}, Unknown: []students.Person{{ID: "alan"}}}
+	s.plan.Gaps = &students.RosterGaps{
+		Missing: []students.Person{{ID: "9", Name: "Kurt"}}, Unknown: []students.Person{{ID: "alan"}},
+	}
 	s.run()
 	var written struct{ Roster *students.RosterGaps }
 	if err := json.Unmarshal([]byte(s.file(folder.JSONFile)), &written); err != nil {
 		t.Fatal(err)
 	}
-	if written.Roster == nil || !slices.Equal(written.Roster.Missing, s.plan.Gaps.Missing) || !slices.Equal(written.Roster.Unknown, s.plan.Gaps.Unknown) {
+	if written.Roster == nil || !slices.Equal(written.Roster.Missing, s.plan.Gaps.Missing) ||
+		!slices.Equal(written.Roster.Unknown, s.plan.Gaps.Unknown) {
 		t.Errorf("results.json has %+v; want %+v", written.Roster, s.plan.Gaps)
 	}
 	if !strings.Contains(s.file(folder.IndexFile), "Kurt (9)") {

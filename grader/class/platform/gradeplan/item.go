@@ -8,7 +8,7 @@ import (
 	"isrgrade/grader/result"
 )
 
-// An Item is the plan for one student. [Make] fills its parts from top to bottom, and each depends only on earlier ones.
+// An Item is the plan for one student. [Make] fills its parts from top to bottom.
 type Item struct {
 	Recipient
 	Work

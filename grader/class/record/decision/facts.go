@@ -143,7 +143,9 @@ func (f Facts) withNewSettings(decided Adjustment, earlier string, now Facts) Fa
 	isLate = isLate && (earlier != "0" || decided.Deduct != nil)
 	hasMoved := f.Files == now.Files && f.Score == earlier && now.Score != earlier
 	if isLate && hasMoved && now.Score != string(result.JudgeError) && decided.Points == nil && decided.Program == "" {
-		f.Score, f.Entries, f.SheetEntries = now.Score, nil, nil
+		f.Score = now.Score
+		f.Entries = nil
+		f.SheetEntries = nil
 	}
 	return f
 }

@@ -38,8 +38,8 @@ type Pairing struct {
 	IsExpected bool `json:"expected,omitempty"`
 	// IsUndated is set if the graded files have changed, and no new date accounts for that.
 	IsUndated bool `json:"undated,omitempty"`
-	// Files holds, by their digest, each version of the files that was graded and then replaced by another. Its value is
-	// the value of [SubmissionState.Changes] to which that version belongs, or undated.
+	// Files holds, by their digest, each version of the files that was graded and then replaced by another. Its value
+	// is the value of [SubmissionState.Changes] to which that version belongs, or undated.
 	Files map[string]int `json:"files,omitempty"`
 	// HadSameFiles is set only beside IsNewer, if a run has since found no new files, as after a draft was submitted
 	// unchanged.

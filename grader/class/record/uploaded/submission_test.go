@@ -98,7 +98,8 @@ func TestTheFilesArePairedWithTheDatesInOneWay(t *testing.T) {
 		history := append([]string{"?"}, rapid.SliceOfN(steps, 1, 20).Draw(r, "history")...)
 		for end := range history {
 			p := after(strings.Join(history[:end+1], " "))[0].Submission.Pairing
-			if p.IsNewer && (p.IsExpected || p.IsUndated) || p.IsExpected && p.IsUndated || p.HadSameFiles && !p.IsNewer {
+			hasTwo := p.IsNewer && (p.IsExpected || p.IsUndated) || p.IsExpected && p.IsUndated
+			if hasTwo || p.HadSameFiles && !p.IsNewer {
 				r.Fatalf("after %v: %+v", history[:end+1], p)
 			}
 		}
