@@ -148,7 +148,7 @@ func withNextLines(model *reference.Model, begun Reply, lines []string) (Reply, 
 		if !strings.HasPrefix(text, start) || strings.HasPrefix(lines[n], start) {
 			break
 		}
-		text = strings.TrimSuffix(text, "\r") + " " + lines[n]
+		text = strings.TrimSuffix(text, "\r") + " " + strings.TrimLeft(lines[n], " ")
 		reply := readReply(model, text)
 		// A debug print inside a reply ends the line, and spoils the value before it.
 		label := reply.lastLabel(model)

@@ -28,6 +28,14 @@ func repliesIn(model *reference.Model, output string) (complete []string) {
 	return complete
 }
 
+func TestTheLinesOfAReplyAreJoinedByOneBlank(t *testing.T) {
+	printed := tolerant.Printed{Stdout: []byte("t=2 LEO=4 HW=0 ISR=5,6\n WRITES=OK\n")}
+	replies := tolerant.Read(&cases.Trace{Model: modelOf("isr")}, 1, printed).Replies
+	if len(replies) != 1 || replies[0].Printed != "t=2 LEO=4 HW=0 ISR=5,6 WRITES=OK" {
+		t.Errorf("got %+v", replies)
+	}
+}
+
 func TestEachFaultHasItsKind(t *testing.T) {
 	exercise, _ := tracks.Find("isr")
 	const input = "LAG_MAX 9\nMIN_ISR 1\nREPLICAS 5 6\nt=1 APPEND 4\nt=2 STATUS\nt=3 STATUS\n"
