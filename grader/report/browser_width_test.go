@@ -205,12 +205,12 @@ func gradesNeedNoScrolling(t *testing.T, b browsertest.Tab) {
 		for i := range class {
 			class[i].ID, class[i].Stages = fmt.Sprint(i), withStagesOf(lesson.Track())[0].Stages
 			s := &class[i]
-			entries := []*string{&s.Cause, &s.Crashes, &s.Hangs, &s.Late.Words, &s.HiddenGap, &s.OtherTrack}
+			entries := []*string{&s.Cause, &s.Crashes, &s.Hangs, &s.Late.SourceText, &s.HiddenGap, &s.OtherTrack}
 			if i%8 < 6 {
 				*entries[i%8] = cause
 			}
-			if s.Late.Words != "" {
-				s.Late = late.FromWorksheet(s.Late.Words)
+			if s.Late.SourceText != "" {
+				s.Late = late.FromWorksheet(s.Late.SourceText)
 			}
 		}
 		openAtWidth(t, b, indexPage(t, class), 1280)

@@ -60,7 +60,7 @@ func assessed(r result.Result) assessment.Assessment {
 		a.Members, a.Keys, a.LeftOut = []string{""}, []string{""}, []string{""}
 		fill(reflect.ValueOf(&a.Origin).Elem(), r.Program)
 		a.Late = late.Marked()
-		a.Late.Words = r.Program
+		a.Late.SourceText = r.Program
 		a.FinalScore, a.DecisionNote = &r.Score, r.Program
 	}
 	return a

@@ -19,7 +19,7 @@ func TestTheArithmeticOfADeductionAddsUp(t *testing.T) {
 	}{
 		{"10%", 9000, 1000, "18 points.</p><p>2 deducted: 16 points.</p><p>Final score: <strong>16</strong>"},
 		{"the whole score", 1000, 1000, "2 points.</p><p>2 deducted: 0 points.</p>"},
-		{"more than the score", 1000, 2500, "2 points.</p><p>2 deducted: 0 points. The rest of 5 is not"},
+		{"more than the score", 1000, 2500, "2 points.</p><p>2 deducted: 0 points. The deduction is 5, but"},
 		// 18.006 and 2.004 are shown as 18.01 and 2, and their difference as 16.
 		{"rounded", 9003, 1002, "18.01 points.</p><p>2.01 deducted: 16 points. That is not exactly 2,"},
 	} {

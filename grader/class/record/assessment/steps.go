@@ -51,7 +51,7 @@ func (s Step) Remark() string {
 	case s.Size == 0 || s.Size == s.From-s.To:
 		return ""
 	case s.Size > s.From:
-		return "The rest of " + s.Size.String() + " is not deducted, because a score does not fall below 0."
+		return "The deduction is " + s.Size.String() + ", but a score does not fall below 0."
 	}
 	return "That is not exactly " + s.Size.String() + ", because the scores are rounded."
 }

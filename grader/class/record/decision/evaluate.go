@@ -88,7 +88,7 @@ func (d Decision) describe(seen Facts, changes Changes) (phrases []string) {
 	}
 	phrases = append(phrases, scoreChange(seen, d.Now, d.Total)...)
 	if changes.Lateness {
-		phrases = slices.Concat(phrases, lateChange(seen.Late, d.Now.Late), costChange(seen, d.Now, d.Total))
+		phrases = slices.Concat(phrases, lateChange(seen.Late, d.Now.Late), d.costChange(seen))
 	}
 	return append(phrases, draftChange(seen.Draft, d.Now.Draft)...)
 }
@@ -106,7 +106,12 @@ func scoreChange(seen, now Facts, total result.Total) []string {
 }
 
 // costChange returns at most one phrase on what the late rule would take.
-func costChange(seen, now Facts, total result.Total) []string {
+func (d Decision) costChange(seen Facts) []string {
+	now, total := d.Now, d.Total
+	if d.decidedLatenessHasOtherCost(seen) {
+		seen.Late = late.By(*d.Late)
+		now.Late = seen.Late
+	}
 	before := total.Of(seen.Rule.Takes(seen.Late.Min))
 	least, most := total.Of(now.Rule.Takes(now.Late.Min)), total.Of(now.Rule.Takes(now.Late.Latest()))
 	switch {

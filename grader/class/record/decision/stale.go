@@ -50,15 +50,30 @@ func (d Decision) staleScore() StalePart {
 }
 
 func (d Decision) staleLateness() StalePart {
-	if d.Late == nil || d.Points != nil || d.Now.Files == "" || d.agreesWithPlatform() {
+	if d.Late == nil || d.Points != nil || d.Now.Files == "" {
 		return StalePart{}
 	}
-	seen := *cmp.Or(d.LateSeen, &d.Seen)
+	seen := d.SeenWithLateness()
+	hasOtherCost := d.decidedLatenessHasOtherCost(seen)
+	if d.agreesWithPlatform() && !hasOtherCost {
+		return StalePart{}
+	}
 	// A mere mark fits any time that is learned later, so the time that the instructor has given takes its place then.
 	if seen.Late.Latest() == late.Forever && d.Now.Late.Latest() != late.Forever {
 		seen.Late = late.By(*d.Late)
 	}
-	return StalePart{LatePart, seen, seen.ChangesTo(d.Now)}
+	changes := seen.ChangesTo(d.Now)
+	changes.Lateness = changes.Lateness || hasOtherCost
+	return StalePart{LatePart, seen, changes}
+}
+
+// SeenWithLateness returns the facts for which the instructor has set or last accepted [Decision.Late].
+func (d Decision) SeenWithLateness() Facts { return *cmp.Or(d.LateSeen, &d.Seen) }
+
+// decidedLatenessHasOtherCost reports whether the late rule has changed since the facts seen, and so takes another
+// share for the lateness that the instructor has set.
+func (d Decision) decidedLatenessHasOtherCost(seen Facts) bool {
+	return d.Late != nil && d.Points == nil && d.Now.Rule.Takes(*d.Late) != seen.Rule.Takes(*d.Late)
 }
 
 // agreesWithPlatform reports whether the lateness that the instructor has set makes no difference.

@@ -118,6 +118,23 @@ func TestWhichPartsOfADecisionAreForOtherFacts(t *testing.T) {
 	}
 }
 
+func TestADecidedLatenessIsForWhatTheRuleTakesForIt(t *testing.T) {
+	twoDays := 2 * late.Day
+	for _, platform := range []late.Lateness{{}, late.Marked(), late.By(0), late.By(late.Hour), late.By(twoDays)} {
+		for want, edit := range map[string]func(*late.Rule){
+			"": func(r *late.Rule) { r.Grace = 600 },
+			"the late rule would now take 40 points instead of 20":  func(r *late.Rule) { r.Deduct = 2000 },
+			"the late rule would now take 100 points instead of 20": func(r *late.Rule) { r.Until = late.Day },
+		} {
+			d := Decision{Late: &twoDays, Seen: ruled("a", platform), Now: ruled("a", platform)}
+			edit(d.Now.Rule)
+			if got := d.Differences(); got != want || (d.Stale() != nil) != (want != "") {
+				t.Errorf("the platform says %+v: got %q and the stale parts %v, want %q", platform, got, d.Stale(), want)
+			}
+		}
+	}
+}
+
 func TestAPartStaysStaleUntilACommandAcceptsOrReplacesIt(t *testing.T) {
 	before, now := ruled("a", late.By(late.Hour)), ruled("b", late.By(late.Hour))
 	first := Adjustment{Deduct: points("5"), Late: new(late.Duration)}

@@ -112,7 +112,7 @@ func (class Index) lateRemarks() (remarks []string) {
 		case class.Notices.Terms.Rule.IsTooLate(s.Lateness().Min):
 			tooLate++
 		default:
-			counts[step.Size]++
+			counts[min(step.Size, class.Notices.Terms.Total.Max())]++
 		}
 	}
 	var parts []string

@@ -145,7 +145,8 @@ func (r Record) zeroByRule() []Reason {
 		return nil
 	}
 	// The instructor who sets the lateness sees the score that this gives, but not those of the other versions.
-	hasPoints := step.From > 0 && !s.DecidedLate.IsKnown
+	sawScore := r.Decision == nil || r.Decision.SeenWithLateness().Score == r.Facts.Score
+	hasPoints := step.From > 0 && !(s.DecidedLate.IsKnown && sawScore)
 	_, hadPoints := r.EarlierWithPoints()
 	mayCostPoints := hasPoints || hadPoints || r.HasUngradedAttempt()
 	return reasonIf(mayCostPoints, Reason{Kind: ZeroByRule, Key: decision.KeyZeroByRule})

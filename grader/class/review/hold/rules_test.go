@@ -118,6 +118,19 @@ func TestWhenLatenessHoldsAScore(t *testing.T) {
 	}
 }
 
+func TestADecidedLatenessAllowsOnlyTheZeroThatTheInstructorSaw(t *testing.T) {
+	for seen, want := range map[string]Kind{"25": "", "100": ZeroByRule} {
+		decided := decision.Adjustment{Late: new(3 * late.Day)}
+		class := work{lost: 7500, decided: decided}.after(ClassFacts{})
+		d := decision.Decision{Late: decided.Late, Seen: class.Notices.Shown["ada"], Now: class.Notices.Shown["ada"]}
+		d.Seen.Score = seen
+		class.Notices.Decisions = map[string]decision.Decision{"ada": d}
+		if got := kindsOf(class.Records()[0].Hold()); cmp.Or(got...) != want {
+			t.Errorf("the decision was for %s points: got %q, want %q", seen, got, want)
+		}
+	}
+}
+
 func TestAScoreChangesUnaskedOnlyForAKnownReason(t *testing.T) {
 	at := func(due, handedIn int) late.Lateness { return late.Between(atHour(due), atHour(handedIn)) }
 	onTime, hour, days := late.By(0), late.By(late.Hour), late.By(2*late.Day)
