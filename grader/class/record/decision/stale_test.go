@@ -129,7 +129,7 @@ func TestADecidedLatenessIsForWhatTheRuleTakesForIt(t *testing.T) {
 			d := Decision{Late: &twoDays, Seen: ruled("a", platform), Now: ruled("a", platform)}
 			edit(d.Now.Rule)
 			if got := d.Differences(); got != want || (d.Stale() != nil) != (want != "") {
-				t.Errorf("the platform says %+v: got %q and the stale parts %v, want %q", platform, got, d.Stale(), want)
+				t.Errorf("beside %+v: got %q and the parts %v, want %q", platform, got, d.Stale(), want)
 			}
 		}
 	}
