@@ -71,6 +71,8 @@ func TestWhichPartsOfADecisionAreForOtherFacts(t *testing.T) {
 		"a more exact route": {
 			deduct, unruled("a", late.FromWorksheet("1 day")), unruled("a", late.By(88800)), nil,
 		},
+		"a route that tells nothing":      {deduct, unruled("a", hour), unruled("a", unknown), nil},
+		"an excuse for less lateness":     {both, ruled("a", hour), ruled("a", days), []Part{ScorePart, LatePart}},
 		"an excuse makes up for the rule": {both, unruled("a", hour), ruled("a", hour), lateness},
 
 		"points, and another score": {
@@ -91,6 +93,7 @@ func TestWhichPartsOfADecisionAreForOtherFacts(t *testing.T) {
 		"the files are gone":              {excuse, ruled("a", hour), Facts{}, nil},
 		"a mark becomes the decided time": {twoDays, ruled("a", mark), ruled("a", days), nil},
 		"a mark becomes another time":     {twoDays, ruled("a", mark), ruled("a", onTime), lateness},
+		"new files may be less late":      {twoDays, ruled("a", days), ruled("b", days.AtMost()), lateness},
 		"a mark stays":                    {twoDays, ruled("a", mark), ruled("a", mark), nil},
 
 		"an acceptance, and new files":   {accept, ruled("a", onTime), ruled("b", days), nil},
@@ -131,6 +134,49 @@ func TestADecidedLatenessIsForWhatTheRuleTakesForIt(t *testing.T) {
 			if got := d.Differences(); got != want || (d.Stale() != nil) != (want != "") {
 				t.Errorf("beside %+v: got %q and the parts %v, want %q", platform, got, d.Stale(), want)
 			}
+		}
+	}
+}
+
+func TestWhatADecisionSaysOfOtherLateness(t *testing.T) {
+	hour, days := late.By(late.Hour), late.By(2*late.Day)
+	stricter := ruled("a", hour)
+	stricter.Rule.Deduct = 2000
+	for name, test := range map[string]struct {
+		Decision
+		want string
+	}{
+		"an acceptance without a rule": {
+			Decision{Seen: unruled("a", hour), Now: unruled("a", days)}, "the work is now 2 days late",
+		},
+		"the rule follows an extension": {Decision{Seen: ruled("a", days), Now: ruled("a", hour)}, ""},
+		"the platform now has the decided time": {
+			Decision{Late: &days.Min, Seen: unruled("a", hour), Now: unruled("a", days)}, "",
+		},
+		"points make the decided time moot": {
+			Decision{Points: points("50"), Late: &days.Min, Seen: ruled("a", hour), Now: stricter},
+			"the late rule would now take 20 points instead of 10",
+		},
+	} {
+		if got := test.Differences(); got != test.want {
+			t.Errorf("%s: got %q, want %q", name, got, test.want)
+		}
+	}
+}
+
+func TestEachFactThatAScoreDependsOnMakesTheFactsDiffer(t *testing.T) {
+	last := ruled("a", late.FromCell("?"))
+	if !last.IsSame(ruled("a", late.FromCell("?"))) || last.HasSameMembers(last) {
+		t.Error("the same facts differ, or a single student is a group")
+	}
+	for name, change := range map[string]func(*Facts){
+		"the files": func(f *Facts) { f.Files = "b" },
+		"the cell":  func(f *Facts) { f.Late = late.FromCell("excused") },
+		"the rule":  func(f *Facts) { f.Rule.Grace = 0 },
+	} {
+		now := ruled("a", late.FromCell("?"))
+		if change(&now); last.IsSame(now) {
+			t.Errorf("a change of %s goes unnoticed", name)
 		}
 	}
 }
